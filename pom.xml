@@ -75,6 +75,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Its code runs on every later grpc; the version of grpc itself is Spring Boot's. -->
     <protoc-gen-grpc-java.version>1.80.0</protoc-gen-grpc-java.version>
+    <commons-io.version>2.21.0</commons-io.version>
+    <commons-text.version>1.14.0</commons-text.version>
     <picocli.version>4.7.7</picocli.version>
     <kubernetes-model.version>27.0.0</kubernetes-model.version>
     <error-prone.version>2.52.0</error-prone.version>
@@ -300,6 +302,16 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

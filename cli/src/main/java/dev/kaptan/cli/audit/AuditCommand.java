@@ -3,7 +3,8 @@ package dev.kaptan.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.json.MalformedException;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
@@ -11,6 +12,7 @@ import dev.kaptan.client.connect.Credentials;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,25 +29,35 @@ import java.util.function.Consumer;
 /** Queries the audit log. */
 @Command(
         name = "audit",
-        description = "Query the audit log for who changed an object and for unused permissions")
+        description = {
+            "Query the audit log.",
+            "who-changed lists the writes to an object. unused-rights lists the permissions that a"
+                    + " user has and never used."
+        },
+        footer = {
+            "  kaptan audit who-changed deployment/web -n shop",
+            "  kaptan audit unused-rights ann"
+        })
 public final class AuditCommand implements Callable<Integer> {
 
-    @Parameters(index = "0", paramLabel = "who-changed|unused-rights")
+    @Parameters(index = "0", paramLabel = "who-changed|unused-rights", description = "The query")
     private String subcommand = "";
 
-    @Parameters(index = "1", paramLabel = "KIND/NAME or USER")
+    @Parameters(index = "1", paramLabel = "KIND/NAME|USER", description = "The object or the user")
     private String object = "";
 
-    @Option(names = "--data-dir")
-    private @Nullable Path dataDirectory;
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
     @Option(
             names = "--log",
+            paramLabel = "FILE",
             description = "Audit log file; defaults to the one in the data directory")
     private @Nullable Path log;
 
     @Option(
             names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Namespace of the object",
             defaultValue = "default")
     private String namespace = "";
 
@@ -71,12 +83,12 @@ public final class AuditCommand implements Callable<Integer> {
     private int unusedPermissions() throws IOException {
         var permissions = new PermissionUsage(object);
         read(object, permissions::add);
-        if (!permissions.hasRequests() || dataDirectory == null) {
+        if (!permissions.hasRequests()) {
             System.err.println("The audit log has no requests by " + object + ".");
             return 1;
         }
         permissions.forbidden().forEach(each -> System.out.println("refused: " + each));
-        var kubeconfig = new Credentials.Kubeconfig(dataDirectory.resolve("kubeconfig"));
+        var kubeconfig = new Credentials.Kubeconfig(selector.cluster().layout().kubeconfig());
         try (var client = ApiConnection.open(kubeconfig, "audit")) {
             permissions.unused(RbacSnapshot.read(client).all()).forEach(System.out::println);
         }
@@ -129,14 +141,8 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private Path currentLog() {
-        Path file =
-                log == null && dataDirectory != null
-                        ? dataDirectory.resolve("logs/audit.log")
-                        : log;
-        if (file == null) {
-            throw new IllegalArgumentException("specify --data-dir or --log");
-        }
+    private Path currentLog() throws IOException {
+        Path file = log == null ? selector.cluster().layout().auditLog() : log;
         if (!Files.exists(file)) {
             throw new IllegalArgumentException(
                     "there is no audit log "

@@ -1,9 +1,10 @@
 package dev.kaptan.cli.check;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
-import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.api.engine.storage.encryption.EncryptionFile;
+import dev.kaptan.api.engine.storage.encryption.EncryptionKeys;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.gateway.tls.SingleIdentity;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -102,17 +103,15 @@ public record ClusterProbes(
     }
 
     private List<String> unaudited() {
-        Path policy = directory.resolve("audit-policy.yaml");
-        return Files.exists(policy) && Files.exists(directory.resolve("logs/audit.log"))
+        Path policy = new DataDirectoryLayout(directory).auditPolicy();
+        return Files.exists(policy) && Files.exists(new DataDirectoryLayout(directory).auditLog())
                 ? List.of()
                 : List.of(policy.toString());
     }
 
     private List<String> unencrypted() {
-        Path file = directory.resolve("pki/encryption.yaml");
-        return ReloadingEncryptionConfig.read(file).encrypts("secrets")
-                ? List.of()
-                : List.of(file.toString());
+        Path file = new DataDirectoryLayout(directory).encryptionConfig();
+        return EncryptionFile.read(file).encrypts("secrets") ? List.of() : List.of(file.toString());
     }
 
     private List<String> plainSecrets() {

@@ -118,7 +118,7 @@ final class FileChecks {
                         "4.2.10",
                         "certificates are valid for another month",
                         Result.WARN,
-                        "run ./kaptan down and ./kaptan up to renew %s",
+                        "run kaptan down and kaptan up to renew %s",
                         checkInput ->
                                 matching(
                                         pki(checkInput),

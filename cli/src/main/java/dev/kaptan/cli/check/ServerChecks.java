@@ -50,7 +50,7 @@ final class ServerChecks {
                 check(
                         "1.2.28",
                         "all Secrets are encrypted in the store",
-                        "run ./kaptan secrets rotate: %s are stored unencrypted"),
+                        "run kaptan secrets rotate: %s are stored unencrypted"),
                 check(
                         "1.2.29",
                         "no server accepts TLS 1.0 or 1.1",

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.cluster;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.relay.ApiServerRelay;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
@@ -42,7 +43,7 @@ public final class ApiServerDiscovery implements AutoCloseable {
     }
 
     private static Path file(Path dataDirectory) {
-        return dataDirectory.resolve("api-servers");
+        return new DataDirectoryLayout(dataDirectory).apiServers();
     }
 
     /**

@@ -58,14 +58,15 @@ public final class ClusterProcess {
      */
     public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
-                var heartbeat = Heartbeat.start()) {
+                var heartbeat = Heartbeat.start(directory.path())) {
             ListenPorts.requireFree(options);
             var pki = prepare(directory);
             try (var engine = EngineStarter.of(options);
-                    var requests = LauncherRequests.of(directory.path())) {
+                    var requests =
+                            ControlRequests.listen(new DataDirectoryLayout(directory.path()))) {
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
                 while (restartReason != null) {
-                    var response = execute(restartReason, requests);
+                    var response = execute(restartReason);
                     restartReason =
                             serve(
                                     pki,
@@ -95,11 +96,11 @@ public final class ClusterProcess {
          *
          * @param revision the store's revision at the time of the request
          */
-        record LoadSnapshot(LauncherRequests.Request request, long revision)
+        record LoadSnapshot(ControlRequests.Request request, long revision)
                 implements RestartReason {}
 
         /** Restart with a store and an API server that other control plane nodes can join. */
-        record EnableJoin(LauncherRequests.Request request, ControlPlaneConfig plane)
+        record EnableJoin(ControlRequests.Request request, ControlPlaneConfig plane)
                 implements RestartReason {}
 
         /** Restart with renewed certificates. */
@@ -111,15 +112,14 @@ public final class ClusterProcess {
      *
      * @return an action that sends the response once they run again
      */
-    private Runnable execute(RestartReason restartReason, LauncherRequests requests)
-            throws IOException {
+    private Runnable execute(RestartReason restartReason) throws IOException {
         return switch (restartReason) {
-            case RestartReason.LoadSnapshot load -> replaceStore(load, requests);
+            case RestartReason.LoadSnapshot load -> replaceStore(load);
             case RestartReason.CertificatesRenewed _ -> () -> {};
             case RestartReason.EnableJoin(var request, var plane) -> {
                 plane.write(options.dataDirectory());
                 options = options.with(plane);
-                yield () -> requests.succeed(request, "");
+                yield () -> request.succeed("");
             }
         };
     }
@@ -128,15 +128,14 @@ public final class ClusterProcess {
      * Replaces the store with a snapshot. If that fails, for example on a full disk, the cluster
      * keeps its previous state.
      */
-    private Runnable replaceStore(RestartReason.LoadSnapshot load, LauncherRequests requests)
-            throws IOException {
+    private Runnable replaceStore(RestartReason.LoadSnapshot load) throws IOException {
         var request = load.request();
         try {
             var loaded = snapshots().load(request.name(), load.revision());
-            return () -> requests.succeed(request, loaded);
+            return () -> request.succeed(loaded);
         } catch (IOException | RuntimeException e) {
             new StagedDirectories(options.dataDirectory(), DataDirectoryLayout.STORES).finish();
-            return () -> requests.reject(request, e);
+            return () -> request.reject(e);
         }
     }
 
@@ -144,7 +143,7 @@ public final class ClusterProcess {
     private @Nullable RestartReason serve(
             ClusterPki pki,
             EngineStarter engine,
-            LauncherRequests requests,
+            ControlRequests requests,
             Heartbeat heartbeat,
             ReadyCallback readyCallback)
             throws IOException, InterruptedException {
@@ -191,7 +190,7 @@ public final class ClusterProcess {
 
     /** Handles requests until a request or a certificate renewal requires a restart. */
     private RestartReason handleRequests(
-            ClusterPki pki, LauncherRequests requests, StandaloneCluster cluster)
+            ClusterPki pki, ControlRequests requests, StandaloneCluster cluster)
             throws InterruptedException {
         while (!renewCertificates(pki, cluster)) {
             var request = requests.await(CERTIFICATE_CHECK_INTERVAL);
@@ -199,25 +198,24 @@ public final class ClusterProcess {
                 continue;
             }
             try {
-                var restartReason = handleRequests(request, pki, requests);
+                var restartReason = handle(request, pki);
                 if (restartReason != null) {
                     return restartReason;
                 }
             } catch (IOException | RuntimeException e) {
-                requests.reject(request, e);
+                request.reject(e);
             }
         }
         return new RestartReason.CertificatesRenewed();
     }
 
-    private @Nullable RestartReason handleRequests(
-            LauncherRequests.Request request, ClusterPki pki, LauncherRequests requests)
+    private @Nullable RestartReason handle(ControlRequests.Request request, ClusterPki pki)
             throws IOException {
         if (request.action().equals("open")) {
             if (options.controlPlane() == null) {
                 return new RestartReason.EnableJoin(request, ControlPlaneExpansion.of(options));
             }
-            requests.succeed(request, "");
+            request.succeed("");
             return null;
         }
         if (options.etcd() != null) {
@@ -231,7 +229,7 @@ public final class ClusterProcess {
                 snapshots().verify(request.name());
                 return new RestartReason.LoadSnapshot(request, revision(store));
             }
-            requests.succeed(request, snapshots().save(request.name(), store));
+            request.succeed(snapshots().save(request.name(), store));
             return null;
         }
     }
@@ -272,7 +270,7 @@ public final class ClusterProcess {
     public void runStore(StoreReadyCallback readyCallback)
             throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
-                var heartbeat = Heartbeat.start()) {
+                var heartbeat = Heartbeat.start(directory.path())) {
             var pki = prepare(directory);
             try (var store = StandaloneCluster.startStore(options, pki)) {
                 readyCallback.onReady(options.store(pki));

@@ -7,7 +7,7 @@ import dev.kaptan.cli.config.StoreMembersFile;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgress;
 import dev.kaptan.service.ProgressDeadline;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -38,7 +38,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(90);
 
     private static final String NO_STATUS_REASON =
-            "it has not reported its status since startup, see ./kaptan logs";
+            "it has not reported its status since startup, see kaptan logs";
     private static final int MAX_TIMEOUT_FACTOR = 10;
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -255,6 +255,11 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
     private List<String> names() {
         return nodes.stream().map(NodeReport::name).toList();
+    }
+
+    /** Whether every node is ready and has installed its packet rules. */
+    public boolean servicesWork() {
+        return nodes.stream().allMatch(node -> node.ready() && node.warning().isEmpty());
     }
 
     public String describe(ClusterOptions options) {

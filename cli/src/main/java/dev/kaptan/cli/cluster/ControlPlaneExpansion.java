@@ -24,7 +24,7 @@ public final class ControlPlaneExpansion {
         var address = options.advertiseAddress();
         if (address == null) {
             throw new IllegalArgumentException(
-                    "this cluster is not reachable from other hosts: restart it with ./kaptan up"
+                    "this cluster is not reachable from other hosts: restart it with kaptan up"
                         + " --apiserver-advertise-address and this host's address on your network");
         }
         if (options.etcd() != null) {

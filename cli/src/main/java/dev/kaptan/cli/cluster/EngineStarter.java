@@ -4,7 +4,7 @@ import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.engine.DockerHostFile;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.engine.PackageUpdateChecker;
-import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgress;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.EngineSupervisor;

@@ -2,6 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import dev.kaptan.agent.host.HostRulesCleaner;
 import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.JoinedNodeConfig;
@@ -66,7 +67,7 @@ public record LeftoverServiceRules(Path dataDirectory, List<String> serviceNetwo
                 ClusterOptions.ruleTable(dataDirectory),
                 podRange(engine),
                 serviceNetworks,
-                dataDirectory.resolve("run"),
+                new DataDirectoryLayout(dataDirectory).run(),
                 EngineSelector.tools(dataDirectory));
     }
 }

@@ -2,6 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.manifests.ManifestReconciler;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 public record ManifestsOption(Path dataDirectory) {
 
     private Path reportFile() {
-        return dataDirectory.resolve("run/manifests");
+        return new DataDirectoryLayout(dataDirectory).manifestsReport();
     }
 
     /**
@@ -44,7 +45,9 @@ public record ManifestsOption(Path dataDirectory) {
         return directory == null
                 ? null
                 : new ManifestReconciler(
-                        () -> ApiClients.client(dataDirectory.resolve("kubeconfig")),
+                        () ->
+                                ApiClients.client(
+                                        new DataDirectoryLayout(dataDirectory).kubeconfig()),
                         directory,
                         this::report,
                         InstantSource.system());

@@ -6,7 +6,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.drain.NodeDrain;
 import dev.kaptan.cli.engine.NodeCleanup;
 import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgress;
 import dev.kaptan.client.meta.FailureMessage;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -20,16 +20,26 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Writes a backup of a store, consistent at one revision, to a file. */
-@Command(name = "backup", description = "Back up the store to a file")
+@Command(
+        name = "backup",
+        description = {
+            "Back up the store to a file.",
+            "The backup is consistent at one revision and is verified. The cluster keeps running."
+        },
+        footer = {
+            "  kaptan backup cluster.backup",
+            "  kaptan backup member.backup --member-dir /var/lib/kaptan"
+        })
 public final class BackupCommand implements Callable<Integer> {
 
     @Mixin private StoreOptions store = new StoreOptions();
 
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE", description = "File to write")
     private Path file = Path.of("");
 
     @Option(
             names = "--member-dir",
+            paramLabel = "DIR",
             description = "Data directory of a stopped member to read instead of a running store")
     private @Nullable Path memberDirectory;
 

@@ -8,13 +8,14 @@ import dev.kaptan.cli.check.ClusterProbes;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.output.TextTable;
 import dev.kaptan.cli.store.EtcdStoreFactory;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,41 +30,52 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** Runs the checks of the CIS Kubernetes Benchmark against a running cluster. */
-@Command(name = "check", description = "Check the security configuration of a cluster")
+@Command(
+        name = "check",
+        description = {
+            "Check a cluster against the CIS Kubernetes Benchmark.",
+            "The exit code is 1 if a check fails."
+        },
+        footer = {"  kaptan check security", "  kaptan check security -o json"})
 public final class CheckCommand implements Callable<Integer> {
 
     enum Subject {
-        SECURITY
+        SECURITY;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    @Parameters(paramLabel = "security")
+    @Parameters(paramLabel = "security", description = "What to check")
     private Subject subject = Subject.SECURITY;
 
-    @Option(names = "--data-dir", required = true)
-    private Path directory = Path.of("");
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "Output format: table or json",
             defaultValue = "table")
-    private StatusCommand.OutputFormat output = StatusCommand.OutputFormat.TABLE;
+    private OutputFormat output = OutputFormat.TABLE;
 
     @Override
     public Integer call() throws IOException {
+        var cluster = selector.cluster();
+        cluster.requireNotPaused();
+        cluster.require(cluster.layout().storeEndpoints());
         var report =
                 switch (subject) {
-                    case SECURITY -> SecurityReport.of(collectEvidence(directory));
+                    case SECURITY -> SecurityReport.of(collectEvidence(cluster.directory()));
                 };
-        System.out.println(
-                switch (output) {
-                    case TABLE -> table(report);
-                    case JSON -> new KubernetesSerialization().asJson(report);
-                });
+        System.out.println(output.render(report, table(report)));
         return report.passed() ? 0 : 1;
     }
 
     public static CheckInput collectEvidence(Path directory) throws IOException {
         var endpoints = new StoreEndpointsFile(directory).read();
-        try (var client = ApiClients.client(directory.resolve("kubeconfig"));
+        try (var client = ApiClients.client(new DataDirectoryLayout(directory).kubeconfig());
                 var store = EtcdStoreFactory.open(endpoints)) {
             int shift =
                     URI.create(client.getMasterUrl().toString()).getPort()

@@ -12,6 +12,8 @@ import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.manifests.ManifestReconciler;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.network.route.PodNetworkMode;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs a cluster. When it first becomes ready, saves its options and notifies the launcher. */
+/** Runs a cluster. When it first becomes ready, saves its options and notifies the supervisor. */
 final class ClusterRunner implements AutoCloseable {
 
     private final ClusterConfig config;
@@ -89,12 +91,14 @@ final class ClusterRunner implements AutoCloseable {
             RunCommand.announce(
                     options,
                     options.store(pki),
-                    readiness.describe(options)
-                            + PodNetworkModePublisher.publish(pki, mode)
-                            + EngineCommand.notice(options.dataDirectory())
-                            + manifests.describe()
-                            + UiLoginLink.describe(pki.kubeconfig("kubeconfig"))
-                            + note);
+                    new SupervisorClient.Ready(
+                            readiness.describe(options)
+                                    + PodNetworkModePublisher.publish(pki, mode)
+                                    + EngineCommand.notice(options.dataDirectory())
+                                    + manifests.describe()
+                                    + UiLoginLink.describe(pki.kubeconfig("kubeconfig"))
+                                    + note,
+                            Platform.current().isContainerHost() && readiness.servicesWork()));
         }
     }
 

@@ -1,27 +1,28 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.runtime.embedded.EngineUpdater;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.runtime.embedded.EngineUpdates;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Checks and updates the packages that Kaptan has downloaded for a cluster. */
 @Command(
         name = "engine",
-        description = "Check and update the downloaded container engine and network tools")
+        description = "Check and update the downloaded container engine and network tools.",
+        footer = {"  kaptan engine check", "  kaptan engine update"})
 public final class EngineCommand {
 
     private static final String NOTHING_FETCHED =
             "Kaptan has not downloaded any packages for this cluster: update its engine with the"
                     + " host's package manager.";
 
-    @Option(names = "--data-dir", scope = ScopeType.INHERIT)
-    private Path dataDirectory = Path.of(".kaptan");
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
     /**
      * Returns a notice for the startup output, based on the last check; empty if all packages are
@@ -31,15 +32,25 @@ public final class EngineCommand {
         var newer = new EngineUpdater(EngineSelector.directory(dataDirectory)).available();
         return newer.isEmpty()
                 ? ""
-                : "Newer engine packages are available (%s): run ./kaptan engine update to install them without stopping containers.%n"
+                : "Newer engine packages are available (%s): run kaptan engine update to install them without stopping containers.%n"
                         .formatted(String.join(", ", newer));
+    }
+
+    /** Checks the host's package lists, and returns a notice if they have newer packages. */
+    static Optional<String> pendingUpdate(Path dataDirectory) throws IOException {
+        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
+        return updates.hasPackages() && updates.check()
+                ? Optional.of(notice(dataDirectory).strip()).filter(text -> !text.isEmpty())
+                : Optional.empty();
     }
 
     @Command(
             name = "check",
-            description = "Compare the packages with the host's package lists, offline")
+            description = "Compare the packages with the host's package lists, offline.",
+            footer = "  kaptan engine check")
     void check() throws IOException {
-        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
+        var dataDirectory = selector.cluster().directory();
+        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {
             System.out.println(NOTHING_FETCHED);
             return;
@@ -52,14 +63,18 @@ public final class EngineCommand {
             System.out.println("The host's package lists have no newer engine packages.");
         } else {
             System.out.println(
-                    "The host has no package lists to compare the engine with: run ./kaptan engine"
+                    "The host has no package lists to compare the engine with: run kaptan engine"
                             + " update to query the package mirror.");
         }
     }
 
-    @Command(name = "update", description = "Install newer packages without stopping containers")
+    @Command(
+            name = "update",
+            description = "Install newer packages without stopping containers.",
+            footer = "  kaptan engine update")
     void update() throws IOException, InterruptedException {
-        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
+        var dataDirectory = selector.cluster().directory();
+        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {
             System.out.println(NOTHING_FETCHED);
             return;

@@ -2,20 +2,29 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.cluster.ApiServerDiscovery;
 import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.JoinedNodeArguments;
 import dev.kaptan.cli.datadir.DataDirectory;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.join.CaCertHash;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.join.ControlPlaneJoinData;
 import dev.kaptan.cli.join.JoinedNodeConfig;
 import dev.kaptan.cli.join.NodeJoiner;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterRole;
 import dev.kaptan.cli.pki.NodeCredentials;
+import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.service.HostName;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,26 +32,55 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** Joins this host to a cluster; {@link NodeCommand} runs its node agent. */
-@Command(name = "join", description = "Join this host to a cluster as a node")
+@Command(
+        name = "join",
+        description = {
+            "Join this host to a cluster and start its node.",
+            "kaptan token create prints the full command. Without SERVER, starts a node that has"
+                    + " already joined."
+        },
+        footer = {
+            "  kaptan join 192.0.2.1:6443 --token TOKEN --discovery-token-ca-cert-hash HASH",
+            "  kaptan join"
+        },
+        modelTransformer = JoinCommand.Flags.class)
 public final class JoinCommand implements Callable<Integer> {
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    /** Adds the settings that apply to every joined host. */
+    static final class Flags implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            return ConfigFlags.addFlags(spec, NodeCommand.SETTINGS);
+        }
+    }
 
-    @Parameters(paramLabel = "SERVER", description = "Host and port of the cluster's API server")
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SERVER",
+            description = "Host and port of the cluster's API server")
     private String server = "";
 
-    @Option(names = "--token", required = true)
+    @Option(names = "--token", paramLabel = "TOKEN", description = "Bootstrap token")
     private String token = "";
 
-    @Option(names = "--discovery-token-ca-cert-hash", required = true)
+    @Option(
+            names = "--discovery-token-ca-cert-hash",
+            paramLabel = "HASH",
+            description = "Hash that identifies the cluster's CA")
     private String hash = "";
 
-    @Option(names = "--node-name", description = "Node name; defaults to the hostname")
+    @Option(
+            names = "--node-name",
+            paramLabel = "NAME",
+            description = "Node name; defaults to the hostname")
     private @Nullable String nodeName;
 
     @Option(names = "--control-plane", description = "Join as a control plane node")
@@ -50,19 +88,60 @@ public final class JoinCommand implements Callable<Integer> {
 
     @Option(
             names = "--certificate-key",
+            paramLabel = "KEY",
             description =
                     "Key that decrypts the cluster's certificates and keys, for --control-plane")
     private @Nullable String certificateKey;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var cluster = options.cluster();
+        new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        cluster.requireStopped();
+        if (!(server + token + hash).isEmpty()) {
+            join(cluster.directory());
+            if (options.isForeground()) {
+                restartWithoutToken(cluster);
+            }
+        }
+        var hint =
+                "Stop it with %s, or leave the cluster with %s"
+                        .formatted(cluster.command("down"), cluster.command("reset"));
+        return cluster.hasSharedControlPlane()
+                ? options.start(
+                        ClusterRole.CLUSTER,
+                        _ -> hint + ". " + cluster.command("up") + " starts it again.")
+                : options.start(ClusterRole.NODE, _ -> hint + " and kubectl delete node.");
+    }
+
+    /** Other users can read the command line of a process that keeps running. */
+    private void restartWithoutToken(ClusterHandle cluster) throws IOException {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                cluster.installation().script().toString(),
+                                "join",
+                                "--foreground",
+                                "--data-dir",
+                                cluster.directory().toString()));
+        options.settings().forEach((setting, value) -> command.add(setting.flag() + "=" + value));
+        Platform.current().replaceProcess(command);
+    }
+
+    private void join(Path dataDirectory) throws IOException, InterruptedException {
+        if (server.isEmpty() || hash.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "joining requires SERVER, --token and --discovery-token-ca-cert-hash, as"
+                            + " printed by kaptan token create");
+        }
         var known = BootstrapToken.parse(token);
         if (known == null) {
             throw new IllegalArgumentException(
-                    "--token must have the form abcdef.0123456789abcdef, as printed by ./kaptan"
+                    "--token must have the form abcdef.0123456789abcdef, as printed by kaptan"
                             + " token create");
         }
-        try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize())) {
+        try (var _ = Platform.current().createPrivateFiles();
+                var directory = DataDirectory.open(dataDirectory)) {
             requireNotJoined(directory.path());
             var nodeJoiner = new NodeJoiner(directory.path(), address(server), name());
             if (controlPlane) {
@@ -79,13 +158,12 @@ public final class JoinCommand implements Callable<Integer> {
                         "This host has joined %s as node %s.%n", member.server(), member.node());
             }
         }
-        return 0;
     }
 
     private String requireCertificateKey() {
         if (certificateKey == null) {
             throw new IllegalArgumentException(
-                    "--control-plane requires the --certificate-key printed by ./kaptan token"
+                    "--control-plane requires the --certificate-key printed by kaptan token"
                             + " create --control-plane");
         }
         return certificateKey;
@@ -104,7 +182,7 @@ public final class JoinCommand implements Callable<Integer> {
         var member = JoinedNodeConfig.read(directory);
         if (member != null) {
             throw new IllegalArgumentException(
-                    "this host is already node %s of %s: run ./kaptan join without arguments to start it, or ./kaptan reset to leave the cluster"
+                    "this host is already node %s of %s: run kaptan join without arguments to start it, or kaptan reset to leave the cluster"
                             .formatted(member.node(), member.server()));
         }
         if (ControlPlaneJoinData.isPartiallySaved(directory)) {
@@ -112,14 +190,14 @@ public final class JoinCommand implements Callable<Integer> {
         }
         if (ControlPlaneConfig.read(directory) != null) {
             throw new IllegalArgumentException(
-                    "this host is already part of a control plane: run ./kaptan up to start it, or"
-                            + " ./kaptan reset to leave the cluster");
+                    "this host is already part of a control plane: run kaptan up to start it, or"
+                            + " kaptan reset to leave the cluster");
         }
-        if (Files.exists(directory.resolve("kubeconfig"))) {
+        if (Files.exists(new DataDirectoryLayout(directory).kubeconfig())) {
             throw new IllegalArgumentException(
                     directory
                             + " already contains a cluster: choose another --data-dir, or remove it"
-                            + " with ./kaptan reset");
+                            + " with kaptan reset");
         }
     }
 

@@ -18,36 +18,66 @@ import java.util.concurrent.Callable;
  * Copies one store into another; each may be Kaptan's store or etcd. All API gateways must be
  * stopped.
  */
-@Command(name = "migrate-state", description = "Copy one store into another")
+@Command(
+        name = "migrate-state",
+        description = {
+            "Copy one store into another.",
+            "Each may be Kaptan's store or etcd. Stop all API servers first; kaptan store runs only"
+                    + " the store."
+        },
+        footer = "  kaptan migrate-state --from 127.0.0.1:2379 --to etcd.example.org:2379")
 public final class MigrateStateCommand implements Callable<Integer> {
 
-    @Option(names = "--from", required = true, split = ",", paramLabel = "ENDPOINTS")
+    @Option(
+            names = "--from",
+            description = "Endpoints of the source",
+            required = true,
+            split = ",",
+            paramLabel = "ENDPOINTS")
     private List<String> from = List.of();
 
-    @Option(names = "--from-cacert")
+    @Option(
+            names = "--from-cacert",
+            paramLabel = "FILE",
+            description = "CA certificate of the source")
     private @Nullable Path fromCa;
 
-    @Option(names = "--from-cert")
+    @Option(
+            names = "--from-cert",
+            paramLabel = "FILE",
+            description = "Client certificate for the source")
     private @Nullable Path fromCertificate;
 
-    @Option(names = "--from-key")
+    @Option(names = "--from-key", paramLabel = "FILE", description = "Client key for the source")
     private @Nullable Path fromKey;
 
-    @Option(names = "--to", required = true, split = ",", paramLabel = "ENDPOINTS")
+    @Option(
+            names = "--to",
+            description = "Endpoints of the target",
+            required = true,
+            split = ",",
+            paramLabel = "ENDPOINTS")
     private List<String> to = List.of();
 
-    @Option(names = "--to-cacert")
+    @Option(
+            names = "--to-cacert",
+            paramLabel = "FILE",
+            description = "CA certificate of the target")
     private @Nullable Path toCa;
 
-    @Option(names = "--to-cert")
+    @Option(
+            names = "--to-cert",
+            paramLabel = "FILE",
+            description = "Client certificate for the target")
     private @Nullable Path toCertificate;
 
-    @Option(names = "--to-key")
+    @Option(names = "--to-key", paramLabel = "FILE", description = "Client key for the target")
     private @Nullable Path toKey;
 
     @Option(
             names = "--most-writes",
-            defaultValue = "" + StoreMigration.DEFAULT_MAX_WRITES,
+            paramLabel = "COUNT",
+            defaultValue = "" + Migration.USUAL_MOST_WRITES,
             description = "Maximum number of writes used to raise the target's revision")
     private long maxWrites;
 

@@ -18,6 +18,7 @@ import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.cli.relay.ApiServerRelay;
 import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.supervisor.Heartbeat;
+import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.service.HeapShrinker;
@@ -42,11 +43,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Runs the node agent of a host that has joined a cluster. */
-@Command(
-        name = "node",
-        description = "Run the node agent of a joined host until SIGTERM or SIGINT",
-        modelTransformer = ConfigFlags.class)
+@Command(name = "node", hidden = true, modelTransformer = ConfigFlags.class)
 public final class NodeCommand implements Callable<Integer> {
+
+    static final Set<ClusterSetting> SETTINGS =
+            Set.of(ClusterSetting.ENGINE, ClusterSetting.MEMORY, ClusterSetting.LOGGING_FORMAT);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
@@ -68,21 +69,14 @@ public final class NodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize());
-                var heartbeat = Heartbeat.start()) {
+                var heartbeat = Heartbeat.start(directory.path())) {
             var member = JoinedNodeConfig.read(directory.path());
             if (member == null) {
                 throw new IllegalArgumentException(
-                        "this host has not joined a cluster: run ./kaptan token create on the"
+                        "this host has not joined a cluster: run kaptan token create on the"
                                 + " control plane node to print the join command");
             }
-            config =
-                    ConfigFlags.resolve(
-                            spec,
-                            directory.path(),
-                            Set.of(
-                                    ClusterSetting.ENGINE,
-                                    ClusterSetting.MEMORY,
-                                    ClusterSetting.LOGGING_FORMAT));
+            config = ConfigFlags.resolve(spec, directory.path(), SETTINGS);
             stop.installShutdownHook();
             var files = new NodeCredentials(directory.path(), member.node());
             var servers = ApiServerDiscovery.readSaved(directory.path(), member.server());
@@ -134,7 +128,9 @@ public final class NodeCommand implements Callable<Integer> {
                 started.await();
                 RunCommand.announce(
                         directory,
-                        awaitReady(files, member, start) + EngineCommand.notice(directory));
+                        new SupervisorClient.Ready(
+                                awaitReady(files, member, start) + EngineCommand.notice(directory),
+                                false));
             });
             try (var keeper = HeapShrinker.startWithoutPeers()) {
                 return awaitRenewal(directory, member, files, relay, agent);

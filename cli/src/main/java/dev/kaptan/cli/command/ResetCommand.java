@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.cluster.ControlPlaneDeparture;
 import dev.kaptan.cli.cluster.LeftoverServiceRules;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.datadir.DataDirectory;
@@ -8,7 +9,10 @@ import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeCleanup;
 import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.runtime.RuntimeFailure;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -17,32 +21,57 @@ import dev.kaptan.runtime.host.FileTrees;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** Removes a stopped cluster's containers, network rules and files, and nothing else. */
-@Command(name = "reset", description = "Remove the containers and data of a stopped cluster")
+/** Stops a cluster and removes its containers, network rules and files, and nothing else. */
+@Command(
+        name = "reset",
+        description = {
+            "Stop a cluster and delete its data and its containers.",
+            "Files that Kaptan did not create are kept."
+        },
+        footer = {"  kaptan reset", "  kaptan reset --name staging"})
 public final class ResetCommand implements Callable<Integer> {
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    private static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(1);
 
-    @Option(names = "--engine")
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Option(
+            names = "--force",
+            description =
+                    "Do not leave a shared control plane first; use it if the other nodes are"
+                            + " permanently gone")
+    private boolean force;
+
+    @Option(names = "--engine", hidden = true)
     private @Nullable String engine;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        var dataDirectory = cluster.directory();
+        if (!force) {
+            // The others must learn of it while this member can still vote.
+            new ControlPlaneDeparture(dataDirectory, LEAVE_TIMEOUT).leave();
+        }
+        cluster.bootService().uninstall();
+        new ClusterStopper(cluster).stop(System.out::println);
         if (!DataDirectoryMarker.claimExisting(dataDirectory)) {
             System.out.println("There is no cluster in " + dataDirectory + ".");
             return 0;
         }
         try (var held = DataDirectory.open(dataDirectory)) {
-            removeFromHost();
+            removeFromHost(dataDirectory);
+            removeFromUserKubeconfig(cluster);
             var kept = new DataDirectoryLayout(dataDirectory).delete(FileTrees::delete);
             System.out.println(
                     kept.isEmpty()
@@ -56,10 +85,24 @@ public final class ResetCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void removeFromHost() throws IOException, InterruptedException {
+    /** A problem with the user's file must not prevent the reset. */
+    private static void removeFromUserKubeconfig(ClusterHandle cluster) {
+        var kubeconfig = KubeconfigCommand.userKubeconfig();
+        try {
+            if (kubeconfig.remove(cluster.layout())) {
+                System.out.println("Removed the cluster from " + kubeconfig.file() + ".");
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            System.err.println(ErrorMessages.of(e));
+        }
+    }
+
+    private void removeFromHost(Path dataDirectory) throws IOException, InterruptedException {
         var chosen = EngineSelector.forRemoval(dataDirectory, engine);
         var nodes =
-                DataDirectoryLayout.children(dataDirectory.resolve("nodes")).stream()
+                DataDirectoryLayout.children(
+                                new DataDirectoryLayout(dataDirectory).nodeDirectories())
+                        .stream()
                         .map(node -> new NodeCleanup(dataDirectory, node))
                         .toList();
         if (chosen instanceof NodeEngine.Docker) { // an embedded engine is removed as a whole

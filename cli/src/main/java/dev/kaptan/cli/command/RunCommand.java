@@ -9,11 +9,13 @@ import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.StoreMembersFile;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.join.ControlPlaneJoinData;
 import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -31,15 +33,11 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.EnumSet;
 import java.util.concurrent.Callable;
 
 /** Runs the cluster in the foreground until it is signalled to stop. */
-@Command(
-        name = "run",
-        description = "Run the whole cluster until SIGTERM or SIGINT",
-        modelTransformer = ConfigFlags.class)
+@Command(name = "run", hidden = true, modelTransformer = ConfigFlags.class)
 public final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", required = true)
@@ -51,8 +49,8 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (ControlPlaneJoinData.isPartiallySaved(dataDirectory)) {
             throw new IllegalArgumentException(
-                    "joining the control plane was interrupted: run ./kaptan join again, or"
-                            + " ./kaptan reset");
+                    "joining the control plane was interrupted: run kaptan join again, or"
+                            + " kaptan reset");
         }
         ManifestsOption.requireDirectory(
                 ConfigFlags.specifiedFlags(spec).get(ClusterSetting.MANIFESTS));
@@ -161,23 +159,17 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Records the store's endpoints for later commands, and notifies the launcher by atomically
-     * writing {@code run/ready}.
-     */
-    public static void announce(ClusterOptions options, StoreEndpoints store, String text)
+    /** Records the store's endpoints for later commands, and reports that the cluster is ready. */
+    public static void announce(
+            ClusterOptions options, StoreEndpoints store, SupervisorClient.Ready ready)
             throws IOException {
-        Files.createDirectories(options.dataDirectory().resolve("run"));
+        Files.createDirectories(new DataDirectoryLayout(options.dataDirectory()).run());
         new StoreEndpointsFile(options.dataDirectory()).write(store);
-        announce(options.dataDirectory(), text);
+        announce(options.dataDirectory(), ready);
     }
 
-    /** Only notifies the launcher. */
-    static void announce(Path dataDirectory, String text) throws IOException {
-        var run = Files.createDirectories(dataDirectory.resolve("run"));
-        var scratch = run.resolve("ready.new");
-        Files.writeString(scratch, text);
-        Files.move(scratch, run.resolve("ready"), StandardCopyOption.REPLACE_EXISTING);
-        System.out.print(text);
+    static void announce(Path dataDirectory, SupervisorClient.Ready ready) {
+        new SupervisorClient(new DataDirectoryLayout(dataDirectory)).reportReady(ready);
+        System.out.print(ready.message());
     }
 }

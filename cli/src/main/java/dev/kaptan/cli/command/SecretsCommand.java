@@ -19,11 +19,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Manages the keys for encryption at rest while the cluster is running. */
-@Command(name = "secrets", description = "List and rotate the keys that encrypt Secrets")
+@Command(
+        name = "secrets",
+        description = {
+            "List and rotate the keys that encrypt Secrets.",
+            "The cluster keeps running."
+        },
+        footer = {"  kaptan secrets keys", "  kaptan secrets rotate"})
 public final class SecretsCommand implements Callable<Integer> {
 
     enum Action {
@@ -32,16 +39,24 @@ public final class SecretsCommand implements Callable<Integer> {
         /** Adds a new key and re-encrypts all objects with it. */
         ROTATE,
         /** Removes keys that no object uses. */
-        FORGET
+        FORGET;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    @Parameters(paramLabel = "keys|rotate|forget")
+    @Parameters(
+            paramLabel = "keys|rotate|forget",
+            description = "List the keys, re-encrypt with a new key, or remove unused keys")
     private Action action = Action.KEYS;
 
     @Mixin private StoreOptions store = new StoreOptions();
 
     @Option(
             names = "--encryption-provider-config",
+            paramLabel = "FILE",
             split = ",",
             description =
                     "Encryption configuration of the API gateways, followed by copies to keep in"
@@ -50,10 +65,9 @@ public final class SecretsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var directory = store.dataDirectory();
-        if (action != Action.KEYS && configs.isEmpty() && directory != null) {
+        if (action != Action.KEYS && configs.isEmpty()) {
             ControlPlaneConfig.requireSingleNode(
-                    directory, "cannot change the keys on this node alone");
+                    store.cluster().directory(), "cannot change the keys on this node alone");
         }
         var keys = new EncryptionKeyFile(config());
         ReloadingEncryptionConfig.read(
@@ -75,16 +89,12 @@ public final class SecretsCommand implements Callable<Integer> {
                 opened, ReloadingEncryptionConfig.read(keys.path(), plugins, usable -> {}));
     }
 
-    private Path config() {
+    private Path config() throws IOException {
         if (!configs.isEmpty()) {
             return configs.getFirst();
         }
-        var directory = store.dataDirectory();
-        if (directory == null) {
-            throw new IllegalArgumentException(
-                    "specify --data-dir or --encryption-provider-config");
-        }
-        return directory.resolve("pki/encryption.yaml");
+        var cluster = store.cluster();
+        return cluster.require(cluster.layout().encryptionConfig());
     }
 
     private List<Path> copies() {
@@ -102,7 +112,7 @@ public final class SecretsCommand implements Callable<Integer> {
         int plain = objects.countUnencrypted();
         if (plain > 0) {
             System.out.printf(
-                    "not encrypted yet: %d; run ./kaptan secrets rotate to encrypt them%n", plain);
+                    "not encrypted yet: %d; run kaptan secrets rotate to encrypt them%n", plain);
         }
         return used.isEmpty() ? 0 : 1;
     }
@@ -128,7 +138,7 @@ public final class SecretsCommand implements Callable<Integer> {
         } else {
             System.out.printf(
                     "Encrypted with a new key: %d. The previous keys remain in %s for backups; run"
-                            + " ./kaptan secrets forget to remove them.%n",
+                            + " kaptan secrets forget to remove them.%n",
                     result.rewritten(), file.path());
         }
         result.unreadable().forEach(each -> System.err.println("kaptan: " + each));

@@ -3,68 +3,104 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.store.Snapshots;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/**
- * Manages the snapshots of a stopped cluster. A running cluster saves and loads snapshots itself.
- */
-@Command(name = "snapshot", description = "Save and load named snapshots of a stopped cluster")
+/** Saves and loads named states of a cluster. A running cluster does that in its own process. */
+@Command(
+        name = "snapshot",
+        description = {
+            "Save and load named states of a cluster.",
+            "A snapshot can be loaded any number of times, whether the cluster is running or not."
+        },
+        footer = {
+            "  kaptan snapshot save clean",
+            "  kaptan snapshot load clean",
+            "  kaptan snapshot list"
+        })
 public final class SnapshotCommand implements Callable<Integer> {
 
     enum Action {
         SAVE,
         LOAD,
         LIST,
-        DELETE
+        DELETE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    @Parameters(index = "0", paramLabel = "save|load|list|delete")
+    @Parameters(index = "0", paramLabel = "save|load|list|delete", description = "What to do")
     private Action action = Action.LIST;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME")
-    private @Nullable String name;
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Name of the snapshot")
+    private String name = "";
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
     @Override
     public Integer call() throws IOException {
-        if (!DataDirectoryMarker.claimExisting(dataDirectory)) {
+        var cluster = selector.cluster();
+        if (cluster.isJoinedNode()) {
             throw new IllegalArgumentException(
-                    "there is no cluster in " + dataDirectory + ": run ./kaptan up to create one");
+                    "this host is a node of another cluster, which holds the state");
         }
-        var snapshots = new Snapshots(dataDirectory.toAbsolutePath().normalize());
+        if (action != Action.LIST && name.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "specify a name: kaptan snapshot " + action + " NAME");
+        }
+        DataDirectoryMarker.claimExisting(cluster.directory());
+        cluster.require(cluster.layout().pki());
+        boolean usesStore = action == Action.SAVE || action == Action.LOAD;
         System.out.println(
-                switch (action) {
-                    case LIST -> snapshots.list();
-                    case DELETE -> snapshots.delete(name());
-                    case SAVE -> snapshots.save(name());
-                    case LOAD -> load(snapshots);
-                });
+                usesStore && !cluster.state().isStopped()
+                        ? inCluster(cluster)
+                        : onDisk(cluster.directory()));
         return 0;
     }
 
-    private String load(Snapshots snapshots) throws IOException {
-        ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot load a snapshot");
-        try (var held = DataDirectory.open(dataDirectory)) {
-            return snapshots.load(name(), snapshots.stoppedStoreRevision());
+    private String inCluster(ClusterHandle cluster) throws IOException {
+        if (cluster.requireRunning().role() == ClusterRole.STORE) {
+            throw new IllegalArgumentException(
+                    "only the store is running: " + cluster.command("down") + " stops it");
+        }
+        return cluster.request(action.toString(), name);
+    }
+
+    private String onDisk(Path directory) throws IOException {
+        var snapshots = new Snapshots(directory);
+        try (var _ = Platform.current().createPrivateFiles()) {
+            return switch (action) {
+                case LIST -> snapshots.list();
+                case DELETE -> snapshots.delete(name);
+                case SAVE -> snapshots.save(name);
+                case LOAD -> load(directory, snapshots);
+            };
         }
     }
 
-    private String name() {
-        if (name == null) {
-            throw new IllegalArgumentException("specify a snapshot name");
+    private String load(Path directory, Snapshots snapshots) throws IOException {
+        ControlPlaneConfig.requireSingleNode(directory, "cannot load a snapshot");
+        try (var _ = DataDirectory.open(directory)) {
+            return snapshots.load(name, snapshots.stoppedStoreRevision());
         }
-        return name;
     }
 }

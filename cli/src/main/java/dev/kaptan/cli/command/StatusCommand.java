@@ -1,60 +1,112 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.join.JoinedNodeConfig;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.cli.store.StoreOptions;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreReport;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Prints the status of the API server, the nodes and the store of a running cluster. */
+/** Prints the status of a cluster's processes, API server, nodes and store. */
 @Command(
         name = "status",
-        description = "Show the status of the API server, the nodes and the store")
-public final class StatusCommand implements Callable<Integer> {
+        description = {
+            "Show the status of the API server, the nodes and the store.",
+            "The exit code is 0 if the cluster is healthy, 1 if it is not, and 3 if it is not"
+                    + " running."
+        },
+        footer = {
+            "  kaptan status",
+            "  kaptan status -o json",
+            "  kaptan status --endpoints 127.0.0.1:2379"
+        })
+final class StatusCommand implements Callable<Integer> {
 
-    @Mixin private StoreOptions store = new StoreOptions();
+    /**
+     * The exit code of an init script for a service that is not running (LSB 5.0, section 22.2).
+     */
+    private static final int NOT_RUNNING = 3;
 
     @Option(
             names = {"-o", "--output"},
-            defaultValue = "table")
-    private OutputFormat output = OutputFormat.TABLE;
+            paramLabel = "FORMAT",
+            description = "Output format: table or json")
+    private OutputFormat format = OutputFormat.TABLE;
 
-    enum OutputFormat {
-        TABLE,
-        JSON
-    }
+    @Mixin private StoreOptions store = new StoreOptions();
 
     @Override
     public Integer call() throws IOException {
-        return store.hasEndpoints()
-                ? printStoreStatus()
-                : printClusterStatus(store.dataDirectory());
+        return store.hasEndpoints() ? printStore() : print(store.cluster());
     }
 
-    private int printClusterStatus(@Nullable Path directory) throws IOException {
-        if (directory == null || !Files.exists(directory.resolve("kubeconfig"))) {
-            throw new IllegalArgumentException(
-                    "there is no cluster in " + directory + ": run ./kaptan up to create one");
+    /** Prints the status of a cluster and returns the exit code. */
+    int print(ClusterHandle cluster) throws IOException {
+        var state = cluster.state();
+        if (format == OutputFormat.TABLE) {
+            System.out.println(headline(cluster, state));
         }
-        var report = StatusReport.of(directory);
+        if (state.phase() != ClusterState.Phase.RUNNING || cluster.isJoinedNode()) {
+            return printWithoutApi(cluster, state);
+        }
+        cluster.require(cluster.layout().kubeconfig());
+        var report = StatusReport.of(cluster.directory(), state.restarts());
         print(report, report.table());
         return report.healthy() ? 0 : 1;
     }
 
-    private int printStoreStatus() throws IOException {
+    private static String headline(ClusterHandle cluster, ClusterState state) {
+        var directory = "data directory " + cluster.directory();
+        var process = state.describeProcess() + ", " + directory;
+        return switch (state.phase()) {
+            case STOPPED -> "Kaptan is not running (%s).".formatted(directory);
+            case STARTING -> "Kaptan is starting (%s).".formatted(directory);
+            case RESTARTING -> "Kaptan is restarting (%s).".formatted(directory);
+            case PAUSED ->
+                    "Kaptan is paused (%s): %s resumes it."
+                            .formatted(process, cluster.command("resume"));
+            case RUNNING ->
+                    "%s is running (%s)."
+                            .formatted(
+                                    state.role() == ClusterRole.STORE ? "Only the store" : "Kaptan",
+                                    process);
+        };
+    }
+
+    private int printWithoutApi(ClusterHandle cluster, ClusterState state) {
+        var phase = state.phase();
+        var json = new LinkedHashMap<String, Object>();
+        var lines = new ArrayList<String>();
+        json.put(
+                "running",
+                phase == ClusterState.Phase.RUNNING || phase == ClusterState.Phase.PAUSED);
+        var node = JoinedNodeConfig.read(cluster.directory());
+        if (phase == ClusterState.Phase.RUNNING && node != null) {
+            json.put("node", node.node());
+            json.put("api", node.server().toString());
+            lines.add("node " + node.node() + " of " + node.server());
+        } else if (!state.isStopped()) {
+            json.put(phase.name().toLowerCase(Locale.ROOT), true);
+        }
+        state.restarts().describe().ifPresent(lines::add);
+        print(json, String.join("\n", lines));
+        return phase == ClusterState.Phase.RUNNING ? 0 : NOT_RUNNING;
+    }
+
+    private int printStore() throws IOException {
         try (var client = StoreClient.of(store.endpoints())) {
             var report = StoreReport.of(client);
             print(report, MemberTable.of(report.members()));
@@ -63,10 +115,6 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private void print(Object report, String table) {
-        System.out.println(
-                switch (output) {
-                    case TABLE -> table;
-                    case JSON -> new KubernetesSerialization().asJson(report);
-                });
+        format.render(report, table).lines().forEach(System.out::println);
     }
 }

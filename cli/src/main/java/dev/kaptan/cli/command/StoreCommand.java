@@ -1,74 +1,44 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ClusterProcess;
-import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.config.StoreMembersFile;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterRole;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
-/** Runs only the store of a stopped cluster, without any service that writes to it. */
+/** Starts only the store of a stopped cluster. */
 @Command(
         name = "store",
-        description = "Run only the store, until SIGTERM or SIGINT",
-        modelTransformer = ConfigFlags.class)
-public final class StoreCommand implements Callable<Integer> {
+        description = {
+            "Start only the store of a stopped cluster.",
+            "No service writes to it, as migrate-state requires. kaptan down stops it."
+        },
+        footer = "  kaptan store",
+        modelTransformer = StoreCommand.Flags.class)
+final class StoreCommand implements Callable<Integer> {
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    /** Adds the settings that apply to the store. */
+    static final class Flags implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            return ConfigFlags.addFlags(spec, RunStoreCommand.SETTINGS);
+        }
+    }
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private StartOptions options = new StartOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var config =
-                ConfigFlags.resolve(
-                        spec,
-                        dataDirectory,
-                        Set.of(
-                                ClusterSetting.PORT,
-                                ClusterSetting.STATE_PORT,
-                                ClusterSetting.MEMORY,
-                                ClusterSetting.LOGGING_FORMAT));
-        ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot run the store on its own");
-        int members = new StoreMembersFile(dataDirectory).members();
-        var options =
-                new ClusterOptions(
-                        dataDirectory,
-                        config.number(ClusterSetting.PORT),
-                        config.number(ClusterSetting.STATE_PORT),
-                        members,
-                        1,
-                        new NodeEngine.Docker(""),
-                        ServiceCidrAllocator.of(dataDirectory).choose(null),
-                        null);
-        new ClusterProcess(options)
-                .runStore(store -> {
-                    new ConfigFile(dataDirectory).write(config);
-                    RunCommand.announce(
-                            options,
-                            store,
-                            "Only the store is running, at "
-                                    + store.uris().stream()
-                                            .map(URI::toString)
-                                            .collect(Collectors.joining(","))
-                                    + "\n");
-                });
-        return 0;
+        var cluster = options.cluster();
+        new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        cluster.requireStopped();
+        return options.start(
+                ClusterRole.STORE, _ -> "Stop it with " + cluster.command("down") + ".");
     }
 }

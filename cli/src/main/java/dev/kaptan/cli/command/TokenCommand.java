@@ -4,10 +4,13 @@ import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.join.BootstrapResources;
 import dev.kaptan.cli.join.CaCertHash;
 import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.pki.ControlPlaneKeys;
 import dev.kaptan.cli.store.StoreEndpointsFile;
@@ -19,6 +22,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -29,7 +33,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Creates bootstrap tokens with which other hosts join a running cluster. */
-@Command(name = "token", description = "Manage bootstrap tokens for joining other hosts")
+@Command(
+        name = "token",
+        description = "Create bootstrap tokens with which other hosts join.",
+        footer = "  kaptan token create")
 public final class TokenCommand {
 
     /** Allows for a failover, in case the node that ran the leading controllers has failed. */
@@ -37,11 +44,16 @@ public final class TokenCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    @Command(name = "create", description = "Create a token and print the join command")
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Command(
+            name = "create",
+            description = "Create a token and print the join command.",
+            footer = {"  kaptan token create --ttl 30m", "  kaptan token create --control-plane"})
     int create(
-            @Option(names = "--data-dir", required = true) Path dataDirectory,
             @Option(
                             names = "--ttl",
+                            paramLabel = "DURATION",
                             description =
                                     "Lifetime of the token, such as 30m; defaults to 24h, or 2h"
                                             + " with --control-plane")
@@ -55,13 +67,20 @@ public final class TokenCommand {
         if (ttl.isZero()) {
             throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
         }
-        try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
+        var cluster = selector.cluster();
+        cluster.requireRunning();
+        var kubeconfig = cluster.require(cluster.layout().kubeconfig());
+        if (controlPlane) {
+            openControlPlane(cluster);
+        }
+        var dataDirectory = cluster.directory();
+        try (var client = ApiClients.client(kubeconfig)) {
             var plane = ControlPlaneConfig.read(dataDirectory);
             var server =
                     plane == null
                             ? advertisedEndpoint(client)
                             : plane.address() + ":" + plane.port();
-            var ca = Files.readString(dataDirectory.resolve("pki/ca.crt"));
+            var ca = Files.readString(new DataDirectoryLayout(dataDirectory).caCertificate());
             var objects = new BootstrapResources(client);
             objects.enableJoin(
                     "https://" + server,
@@ -74,10 +93,23 @@ public final class TokenCommand {
             var more = controlPlane ? uploadKeys(dataDirectory, objects, token) : "";
             awaitSignature(client, token);
             System.out.printf(
-                    "./kaptan join %s --token %s --discovery-token-ca-cert-hash %s%s%n",
-                    server, token.text(), CaCertHash.of(ca).text(), more);
+                    "%s join %s --token %s --discovery-token-ca-cert-hash %s%s%n",
+                    cluster.installation().command(),
+                    server,
+                    token.text(),
+                    CaCertHash.of(ca).text(),
+                    more);
         }
         return 0;
+    }
+
+    private static void openControlPlane(ClusterHandle cluster) throws IOException {
+        boolean wasOpen = cluster.hasSharedControlPlane();
+        cluster.request("open");
+        if (!wasOpen) {
+            System.err.println(
+                    "The store now accepts other control plane nodes; the API server restarted.");
+        }
     }
 
     /**
@@ -98,7 +130,7 @@ public final class TokenCommand {
         var plane = ControlPlaneConfig.read(dataDirectory);
         if (plane == null) {
             throw new IllegalArgumentException(
-                    "this cluster has a single control plane node: it must be running for ./kaptan"
+                    "this cluster has a single control plane node: it must be running for kaptan"
                             + " token create --control-plane");
         }
         var random = new SecureRandom();
@@ -130,7 +162,7 @@ public final class TokenCommand {
         var address = subset.getAddresses().getFirst().getIp();
         if (address.startsWith("127.")) {
             throw new IllegalArgumentException(
-                    "this cluster is not reachable from other hosts: restart it with ./kaptan up"
+                    "this cluster is not reachable from other hosts: restart it with kaptan up"
                         + " --apiserver-advertise-address and this host's address on your network");
         }
         return address + ":" + subset.getPorts().getFirst().getPort();
@@ -151,6 +183,6 @@ public final class TokenCommand {
             Thread.sleep(POLL_INTERVAL);
         }
         throw new IllegalStateException(
-                "the cluster's controllers did not sign the new token: see ./kaptan logs");
+                "the cluster's controllers did not sign the new token: see kaptan logs");
     }
 }

@@ -1,23 +1,31 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.api.UiLoginLink;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 
 /** Prints a link to the cluster's web UI. */
-@Command(name = "ui", description = "Print a link to the cluster's web UI")
+@Command(
+        name = "ui",
+        description = {
+            "Print a link that logs you in to the web UI.",
+            "The link works once, within 15 minutes."
+        },
+        footer = "  kaptan ui")
 public final class UiCommand implements Callable<Integer> {
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
     @Override
-    public Integer call() {
-        System.out.println(UiLoginLink.create(dataDirectory.resolve("kubeconfig")));
+    public Integer call() throws IOException {
+        var cluster = selector.cluster();
+        cluster.requireRunning();
+        System.out.println(UiLoginLink.create(cluster.require(cluster.layout().kubeconfig())));
         return 0;
     }
 }

@@ -4,15 +4,21 @@ import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
 
 import picocli.CommandLine.Command;
 
-import java.util.concurrent.Callable;
+import java.util.Objects;
 
-/** Prints the Kaptan version and the Kubernetes API version that it serves. */
-@Command(name = "version", description = "Print the Kaptan and Kubernetes API versions")
-public final class VersionCommand implements Callable<Integer> {
+/** Prints the version of Kaptan and of the Kubernetes API that it serves. */
+@Command(
+        name = "version",
+        description = "Print the versions of Kaptan and of its Kubernetes API.",
+        footer = "  kaptan version")
+final class VersionCommand implements Runnable {
 
     @Override
-    public Integer call() {
-        System.out.println("Kaptan, Kubernetes API " + ServerVersion.GIT_VERSION);
-        return 0;
+    public void run() {
+        var version =
+                Objects.requireNonNullElse(
+                        VersionCommand.class.getPackage().getImplementationVersion(),
+                        "(unpackaged)");
+        System.out.println("Kaptan " + version + ", Kubernetes API " + Version.GIT_VERSION);
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.client.meta.FailureMessage;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,7 +27,17 @@ import java.util.regex.Pattern;
  * Explains which RBAC rule allows a user's request, or which permission is missing, and how
  * admission handles a write.
  */
-@Command(name = "why", description = "Explain why a user's request is allowed or denied")
+@Command(
+        name = "why",
+        description = {
+            "Explain why a user's request is allowed or denied.",
+            "Names the RBAC rule that allows it, or the commands that would grant it. For a write,"
+                    + " also shows what admission does."
+        },
+        footer = {
+            "  kaptan why ann delete deployment/web -n shop",
+            "  kaptan why ann create -f pod.yaml"
+        })
 public final class WhyCommand implements Callable<Integer> {
 
     /** The request body if no manifest is given. */
@@ -33,34 +45,45 @@ public final class WhyCommand implements Callable<Integer> {
 
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
 
-    @Option(names = "--data-dir", required = true)
-    private Path dataDirectory = Path.of("");
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
-    @Parameters(index = "0", paramLabel = "USER")
+    @Parameters(index = "0", paramLabel = "USER", description = "Name of the user")
     private String user = "";
 
-    @Parameters(index = "1", paramLabel = "VERB")
+    @Parameters(index = "1", paramLabel = "VERB", description = "Such as get, create or delete")
     private String verb = "";
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "RESOURCE[/NAME] or /PATH")
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "RESOURCE[/NAME]",
+            description = "Resource, object or non-resource URL path")
     private String object = "";
 
     @Option(
             names = {"-f", "--filename"},
+            paramLabel = "FILE",
             description = "Manifest to check; use - to read from standard input")
     private @Nullable Path manifest;
 
-    @Option(names = {"-n", "--namespace"})
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Namespace of the request")
     private String namespace = "";
 
-    @Option(names = "--group", description = "Group of the user; can be repeated")
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "Group of the user; can be repeated")
     private List<String> groups = List.of();
 
-    @Option(names = "--subresource")
+    @Option(names = "--subresource", paramLabel = "NAME", description = "Subresource, such as exec")
     private String subresource = "";
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             description = "Output format: json")
     private String output = "";
 
@@ -70,7 +93,9 @@ public final class WhyCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "specify one of RESOURCE, RESOURCE/NAME, /PATH or -f FILE");
         }
-        try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
+        var cluster = selector.cluster();
+        cluster.requireRunning();
+        try (var client = ApiClients.client(cluster.require(cluster.layout().kubeconfig()))) {
             for (String body : manifest == null ? List.of(EMPTY_BODY) : documents(manifest)) {
                 System.out.println(
                         client.raw("/kaptan/why?" + query(), "POST", body).stripTrailing());

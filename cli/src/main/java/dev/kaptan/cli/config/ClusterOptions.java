@@ -3,6 +3,7 @@ package dev.kaptan.cli.config;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record ClusterOptions(
     public static final int DEFAULT_STATE_PORT = 2379;
 
     private static final int MAX_NODES = 50;
-    private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
+    private static final boolean LINUX = Platform.current().isContainerHost();
 
     public ClusterOptions {
         requirePort("--port", port);

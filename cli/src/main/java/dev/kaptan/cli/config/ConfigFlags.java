@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,25 +26,54 @@ public final class ConfigFlags implements IModelTransformer {
 
     @Override
     public CommandSpec transform(CommandSpec spec) {
-        for (var setting : ClusterSetting.values()) {
-            spec.addOption(
-                    OptionSpec.builder(setting.flag())
-                            .type(String.class)
-                            .description(setting.description())
-                            .build());
+        addFlags(spec, EnumSet.allOf(ClusterSetting.class));
+        return spec.findOption(NAME) == null
+                ? spec.addOption(OptionSpec.builder(NAME).type(String.class).build())
+                : spec;
+    }
+
+    /** Adds the flags of some settings to a command. */
+    public static CommandSpec addFlags(CommandSpec spec, Set<ClusterSetting> settings) {
+        settings.stream().sorted().forEach(setting -> spec.addOption(option(setting).build()));
+        return spec;
+    }
+
+    /**
+     * Makes a command accept the remaining flags without listing them, so that a script can pass
+     * one set of options to every command. The Pod network mode affects other hosts and is left
+     * out.
+     */
+    public static void addIgnoredFlags(CommandSpec spec) {
+        for (var setting : EnumSet.complementOf(EnumSet.of(ClusterSetting.POD_NETWORK))) {
+            if (spec.findOption(setting.flag()) == null) {
+                spec.addOption(option(setting).hidden(true).build());
+            }
         }
-        return spec.addOption(
-                OptionSpec.builder(NAME)
+    }
+
+    private static OptionSpec.Builder option(ClusterSetting setting) {
+        var fallback = setting.defaultValue();
+        var option =
+                OptionSpec.builder(setting.flag())
                         .type(String.class)
-                        .description("Name of the cluster, when running several")
-                        .build());
+                        .paramLabel(setting.valueLabel())
+                        .description(
+                                setting.description()
+                                        + (fallback == null ? "" : " (default " + fallback + ")"));
+        if (!setting.suggestions().isEmpty()) {
+            option.completionCandidates(setting.suggestions());
+        }
+        return setting == ClusterSetting.ALLOW_EXTERNAL_TRAFFIC
+                ? option.arity("0..1").fallbackValue("true")
+                : option;
     }
 
     /** Returns the flags that were specified on the parsed command line. */
     public static Map<ClusterSetting, String> specifiedFlags(CommandSpec spec) {
         var flags = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
         for (var setting : ClusterSetting.values()) {
-            String value = spec.findOption(setting.flag()).getValue();
+            var option = spec.findOption(setting.flag());
+            String value = option == null ? null : option.getValue();
             if (value != null) {
                 flags.put(setting, value);
             }

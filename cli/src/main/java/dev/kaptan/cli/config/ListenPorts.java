@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The ports a standalone cluster listens on, checked before anything starts. */
 public final class ListenPorts {
@@ -86,12 +87,21 @@ public final class ListenPorts {
                 "no free ports were found between " + FIRST_SPARE + " and " + LAST_SPARE, null);
     }
 
+    /** Returns a message for each port that is in use, or for the first invalid one. */
+    public static List<String> problems(ClusterOptions options) {
+        var ports = new ListenPorts(options);
+        return ports.outOfRange()
+                .or(ports::duplicate)
+                .map(List::of)
+                .orElseGet(() -> ports.inUse().toList());
+    }
+
     static boolean areFree(ClusterOptions options) {
         return new ListenPorts(options).findProblem().isEmpty();
     }
 
     private Optional<String> findProblem() {
-        return outOfRange().or(this::duplicate).or(this::inUse);
+        return outOfRange().or(this::duplicate).or(() -> inUse().findFirst());
     }
 
     private Optional<String> outOfRange() {
@@ -121,10 +131,9 @@ public final class ListenPorts {
         return Optional.empty();
     }
 
-    private Optional<String> inUse() {
+    private Stream<String> inUse() {
         return listeners.stream()
                 .filter(each -> isInUse(each.port()))
-                .findFirst()
                 .map(each ->
                         "port %d is in use (%s): stop the process that listens on it, or choose another port with %s"
                                 .formatted(each.port(), each.owner(), each.option()));

@@ -18,13 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * One of several clusters on a host, whose data directories are siblings named {@code
- * .kaptan-NAME}.
- */
+/** One of several clusters on a host, whose data directories have the same parent. */
 record NamedCluster(Path dataDirectory) {
 
-    private static final String PREFIX = ".kaptan-";
+    private static final String LOCK = ".kaptan-ports.lock";
     private static final int STEP = 100;
     private static final int MAX_OFFSET = 3000;
 
@@ -35,7 +32,7 @@ record NamedCluster(Path dataDirectory) {
      * @throws StartupException if no ports are free
      */
     void prepare(String name, Map<ClusterSetting, String> flags) throws IOException {
-        Files.writeString(dataDirectory.resolve("name"), name + "\n");
+        Files.writeString(new DataDirectoryLayout(dataDirectory).name(), name + "\n");
         var file = new ConfigFile(dataDirectory);
         var stored = file.read();
         if (stored.isSet(ClusterSetting.PORT)) {
@@ -44,7 +41,7 @@ record NamedCluster(Path dataDirectory) {
         var ports = new HashMap<>(flags);
         ports.keySet().retainAll(Set.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
         // Held until the ports are saved, so that concurrent starts choose different ports.
-        var lock = dataDirectory.resolveSibling(PREFIX + "ports.lock");
+        var lock = dataDirectory.resolveSibling(LOCK);
         try (var channel =
                         FileChannel.open(
                                 lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -76,15 +73,13 @@ record NamedCluster(Path dataDirectory) {
             }
         }
         throw new StartupException(
-                "no free ports for another cluster: remove one with ./kaptan reset", null);
+                "no free ports for another cluster: remove one with kaptan reset", null);
     }
 
     private Set<Integer> reservedPorts() throws IOException {
         var ports = new HashSet<Integer>();
         for (var name : DataDirectoryLayout.children(dataDirectory.resolveSibling(""))) {
-            if (name.startsWith(PREFIX)) {
-                ports.addAll(portsOf(dataDirectory.resolveSibling(name)));
-            }
+            ports.addAll(portsOf(dataDirectory.resolveSibling(name)));
         }
         return ports;
     }

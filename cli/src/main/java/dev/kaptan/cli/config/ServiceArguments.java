@@ -2,6 +2,7 @@ package dev.kaptan.cli.config;
 
 import static dev.kaptan.cli.config.ClusterOptions.LOOPBACK;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
@@ -131,8 +132,8 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     private List<String> userConfigFiles() {
         var directory = options.dataDirectory();
         var arguments = new ArrayList<String>();
-        var policy = directory.resolve("audit-policy.yaml");
-        var webhook = directory.resolve("audit-webhook.yaml");
+        var policy = new DataDirectoryLayout(directory).auditPolicy();
+        var webhook = new DataDirectoryLayout(directory).auditWebhook();
         if (Files.exists(webhook)) {
             arguments.add(property("kaptan.gateway.audit.webhook.config-file", webhook));
         }
@@ -140,7 +141,9 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 || Files.exists(webhook)) { // the webhook has no effect without a policy
             arguments.add(property("kaptan.gateway.audit.policy-file", policy));
             arguments.add(
-                    property("kaptan.gateway.audit.log-path", directory.resolve("logs/audit.log")));
+                    property(
+                            "kaptan.gateway.audit.log-path",
+                            new DataDirectoryLayout(directory).auditLog()));
         }
         USER_CONFIG_FILES.forEach((name, setting) -> {
             var file = directory.resolve(name);

@@ -1,7 +1,8 @@
 package dev.kaptan.cli.config;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgress;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.KernelRoutes;
@@ -37,7 +38,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
     private static final String CONFLICT_WARNING =
             "Another cluster on this host uses the same Service CIDR (%s) and may receive this"
-                    + " cluster's traffic: recreate one of them with ./kaptan reset";
+                    + " cluster's traffic: recreate one of them with kaptan reset";
 
     public static ServiceCidrAllocator of(Path dataDirectory) {
         var host = Path.of("/var/lib");
@@ -86,7 +87,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
             return written;
         }
         boolean old =
-                Files.exists(dataDirectory.resolve("pki/ca.crt"))
+                Files.exists(new DataDirectoryLayout(dataDirectory).caCertificate())
                         || new StoreMembersFile(dataDirectory).recorded() > 0;
         return old ? ServiceNetwork.DEFAULT : null;
     }
@@ -146,6 +147,6 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     private Path file() {
-        return dataDirectory.resolve("service-cidr");
+        return new DataDirectoryLayout(dataDirectory).serviceCidr();
     }
 }

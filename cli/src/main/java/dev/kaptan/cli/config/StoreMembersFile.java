@@ -92,6 +92,6 @@ public record StoreMembersFile(Path dataDirectory) {
     }
 
     private Path file() {
-        return dataDirectory.resolve("state-members");
+        return new DataDirectoryLayout(dataDirectory).storeMembers();
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.cli.datadir;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 
 /** An option of {@code kaptan up} that is saved in the data directory. */
@@ -41,11 +42,40 @@ public enum ClusterSetting {
         return "--" + key();
     }
 
+    /** Returns the placeholder for the value in the help, such as {@code PORT}. */
+    public String valueLabel() {
+        return switch (this) {
+            case PORT, STATE_PORT -> "PORT";
+            case STATE_MEMBERS, NODES -> "COUNT";
+            case ENGINE -> "ENGINE";
+            case MEMORY -> "SIZE";
+            case APISERVER_ADVERTISE_ADDRESS -> "ADDRESS";
+            case ALLOW_EXTERNAL_TRAFFIC -> "BOOLEAN";
+            case POD_NETWORK -> "MODE";
+            case MANIFESTS -> "DIR";
+            case ETCD_SERVERS -> "URLS";
+            case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
+            case LOGGING_FORMAT -> "FORMAT";
+        };
+    }
+
+    /** Returns the values that shells offer; empty if there is no fixed set. */
+    public List<String> suggestions() {
+        return switch (this) {
+            case ENGINE -> List.of("docker", "embedded", "simulated");
+            case POD_NETWORK -> List.of("auto", "routes", "vxlan");
+            case LOGGING_FORMAT -> List.of("text", "json");
+            case STATE_MEMBERS -> List.of("1", "3", "5");
+            default -> List.of();
+        };
+    }
+
     public String description() {
         return description;
     }
 
-    @Nullable String defaultValue() {
+    /** Returns the default, or null if there is none or it depends on the host. */
+    public @Nullable String defaultValue() {
         return defaultValue;
     }
 

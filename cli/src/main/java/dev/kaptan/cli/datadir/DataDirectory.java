@@ -34,7 +34,7 @@ public final class DataDirectory implements AutoCloseable {
             DataDirectoryMarker.claim(path);
             var channel =
                     FileChannel.open(
-                            path.resolve("lock"),
+                            new DataDirectoryLayout(path).lock(),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {

@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists every top-level entry that Kaptan creates in a data directory. */
+/** The layout of a data directory: the path of every entry that Kaptan creates or reads. */
 public record DataDirectoryLayout(Path directory) {
 
     /** The suffix of a temporary file that will replace the file of the same name without it. */
@@ -56,6 +57,185 @@ public record DataDirectoryLayout(Path directory) {
 
     private static final List<String> DIRECTORIES =
             List.of("engine", "nodes", "snapshots", "logs", "run", "pki");
+
+    /** Returns the saved options. */
+    public Path config() {
+        return directory.resolve(ConfigFile.NAME);
+    }
+
+    /** Returns the administrator's kubeconfig. */
+    public Path kubeconfig() {
+        return directory.resolve("kubeconfig");
+    }
+
+    /** Returns the directory of certificates and keys. */
+    public Path pki() {
+        return directory.resolve("pki");
+    }
+
+    /** Returns the certificate of the cluster's CA. */
+    public Path caCertificate() {
+        return directory.resolve("pki/ca.crt");
+    }
+
+    /** Returns the keys for encryption at rest. */
+    public Path encryptionConfig() {
+        return directory.resolve("pki/encryption.yaml");
+    }
+
+    /** Returns the audit policy, which an administrator provides. */
+    public Path auditPolicy() {
+        return directory.resolve("audit-policy.yaml");
+    }
+
+    /** Returns the audit webhook configuration, which an administrator provides. */
+    public Path auditWebhook() {
+        return directory.resolve("audit-webhook.yaml");
+    }
+
+    /** Returns the directory with one subdirectory per node. */
+    public Path nodeDirectories() {
+        return directory.resolve("nodes");
+    }
+
+    /** Returns the directory of the embedded engine and of downloaded tools. */
+    public Path engine() {
+        return directory.resolve("engine");
+    }
+
+    /** Returns the directory of named snapshots. */
+    public Path snapshots() {
+        return directory.resolve("snapshots");
+    }
+
+    /** Returns the file that the cluster's JVM locks. */
+    public Path lock() {
+        return directory.resolve("lock");
+    }
+
+    /** Returns the file with the name of a named cluster. */
+    public Path name() {
+        return directory.resolve("name");
+    }
+
+    /** Returns the file that exists on a host that joined as a node. */
+    public Path membership() {
+        return directory.resolve("joined");
+    }
+
+    /** Returns the file that exists on each of several control plane nodes. */
+    public Path controlPlane() {
+        return directory.resolve("control-plane");
+    }
+
+    /** Returns a joined host's list of API servers. */
+    public Path apiServers() {
+        return directory.resolve("api-servers");
+    }
+
+    /** Returns the file that exists while the nodes are simulated. */
+    public Path simulated() {
+        return directory.resolve("simulated");
+    }
+
+    /** Returns the address of the Docker engine that has the Pods. */
+    public Path dockerHost() {
+        return directory.resolve("docker-host");
+    }
+
+    /** Returns the Service IP range. */
+    public Path serviceCidr() {
+        return directory.resolve("service-cidr");
+    }
+
+    /** Returns the number of store members. */
+    public Path storeMembers() {
+        return directory.resolve("state-members");
+    }
+
+    /** Returns the environment of the boot service. */
+    public Path bootEnvironment() {
+        return directory.resolve("autostart");
+    }
+
+    /** Returns the directory of logs. */
+    public Path logs() {
+        return directory.resolve("logs");
+    }
+
+    /** Returns the log of the services. */
+    public Path log() {
+        return directory.resolve("logs/kaptan.log");
+    }
+
+    /** Returns the audit log. */
+    public Path auditLog() {
+        return directory.resolve("logs/audit.log");
+    }
+
+    /** Returns the standard output and error of the cluster's JVM. */
+    public Path output() {
+        return directory.resolve("logs/stdout.log");
+    }
+
+    /** Returns the directory of files that describe the running processes. */
+    public Path run() {
+        return directory.resolve("run");
+    }
+
+    /** Returns the pid file of the cluster's JVM. */
+    public Path clusterPid() {
+        return directory.resolve("run/kaptan.pid");
+    }
+
+    /** Returns the control socket of the cluster's JVM. */
+    public Path clusterSocket() {
+        return directory.resolve("run/cluster.sock");
+    }
+
+    /** Returns the supervisor's pid file. */
+    public Path supervisorPid() {
+        return directory.resolve("run/supervisor.pid");
+    }
+
+    /** Returns the supervisor's control socket. */
+    public Path supervisorSocket() {
+        return directory.resolve("run/supervisor.sock");
+    }
+
+    /** Returns the file that the supervisor locks. */
+    public Path supervisorLock() {
+        return directory.resolve("run/supervisor.lock");
+    }
+
+    /** Returns the file that exists while the cluster is paused. */
+    public Path paused() {
+        return directory.resolve("run/paused");
+    }
+
+    /** Returns the store's endpoints and credentials. */
+    public Path storeEndpoints() {
+        return directory.resolve("run/store");
+    }
+
+    /** Returns the result of the last sync of the manifest directory. */
+    public Path manifestsReport() {
+        return directory.resolve("run/manifests");
+    }
+
+    /** Returns the UIDs of the Pods that have files on the nodes of this host. */
+    public List<String> podUids() throws IOException {
+        var uids = new ArrayList<String>();
+        for (var node : children(nodeDirectories())) {
+            uids.addAll(children(nodeDirectories().resolve(node).resolve("pods")));
+        }
+        return uids;
+    }
+
+    /** Whether a file lies directly in the data directory of any cluster. */
+    public static boolean isClusterFile(Path file) {
+        return Files.exists(file.resolveSibling(DataDirectoryMarker.MARKER));
+    }
 
     /** Returns how many numbered nodes have credentials here, counting from {@code node-1}. */
     public int nodes() {

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.engine;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import java.nio.file.StandardCopyOption;
 public record DockerHostFile(Path dataDirectory) {
 
     private Path file() {
-        return dataDirectory.resolve("docker-host");
+        return new DataDirectoryLayout(dataDirectory).dockerHost();
     }
 
     /** Returns the recorded engine, or null if the cluster has not used Docker. */

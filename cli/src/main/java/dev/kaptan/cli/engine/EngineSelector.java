@@ -1,5 +1,7 @@
 package dev.kaptan.cli.engine;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
@@ -67,9 +69,7 @@ public record EngineSelector(
      */
     public static NodeEngine of(
             Path dataDirectory, @Nullable String requested, Function<Path, Cidr> podRange) {
-        boolean root =
-                "Linux".equals(System.getProperty("os.name"))
-                        && "root".equals(System.getProperty("user.name"));
+        boolean root = Platform.current().isContainerHost() && Platform.current().isRoot();
         var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring(UNIX.length()));
         return new EngineSelector(
                         dataDirectory,
@@ -115,7 +115,7 @@ public record EngineSelector(
      * has no Pods.
      */
     private boolean isSimulated(boolean embeddedSetUp) {
-        var marker = dataDirectory.resolve(SIMULATED);
+        var marker = new DataDirectoryLayout(dataDirectory).simulated();
         boolean before = Files.exists(marker);
         boolean request = requested == null ? before : requested.equals(SIMULATED);
         if (request && !before && (embeddedSetUp || hasPods())) {
@@ -157,7 +157,7 @@ public record EngineSelector(
         return new StartupException(
                 "the Pods of this cluster are on "
                         + engine
-                        + ": omit --engine, or start over with ./kaptan reset",
+                        + ": omit --engine, or start over with kaptan reset",
                 null);
     }
 
@@ -207,7 +207,7 @@ public record EngineSelector(
 
     /** Returns the embedded engine's directory, whether or not the cluster uses that engine. */
     public static Path directory(Path dataDirectory) {
-        return dataDirectory.toAbsolutePath().normalize().resolve("engine");
+        return new DataDirectoryLayout(dataDirectory.toAbsolutePath().normalize()).engine();
     }
 
     /** Returns the directory of the downloaded network tools that the host lacks. */
@@ -228,7 +228,7 @@ public record EngineSelector(
         }
     }
 
-    static boolean acceptsConnections(Path socket) {
+    public static boolean acceptsConnections(Path socket) {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             return channel.connect(UnixDomainSocketAddress.of(socket));
         } catch (IOException e) {

@@ -25,7 +25,7 @@ public record NodeCleanup(Path dataDirectory, String node) {
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private Path directory() {
-        return dataDirectory.resolve("nodes").resolve(node);
+        return new DataDirectoryLayout(dataDirectory).nodeDirectories().resolve(node);
     }
 
     /** Removes the containers. If the engine does not respond, prints a warning and leaves them. */
@@ -45,8 +45,8 @@ public record NodeCleanup(Path dataDirectory, String node) {
 
     /** Unmounts first, because the mounts may expose host files. */
     public void deleteFiles() throws IOException {
-        HostMounts.unmountBelow(directory());
-        SafeTreeRemover.remove(dataDirectory.resolve("nodes"), node);
+        Mounts.removeBelow(directory());
+        TreeRemoval.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
     }
 
     private @Nullable ContainerRuntime connect(NodeEngine engine) {

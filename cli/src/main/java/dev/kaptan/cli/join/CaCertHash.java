@@ -23,7 +23,7 @@ public record CaCertHash(String text) {
         if (!FORMAT.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     "--discovery-token-ca-cert-hash must be sha256: followed by 64 hex digits, as"
-                            + " printed by ./kaptan token create, not '"
+                            + " printed by kaptan token create, not '"
                             + text
                             + "'");
         }

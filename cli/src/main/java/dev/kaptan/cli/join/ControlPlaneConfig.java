@@ -62,7 +62,7 @@ public record ControlPlaneConfig(
             throw new UncheckedIOException(file + " cannot be read", e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s is corrupt (%s): leave with ./kaptan reset and join again"
+                    "%s is corrupt (%s): leave with kaptan reset and join again"
                             .formatted(file, e.getMessage()),
                     e);
         }

@@ -118,7 +118,7 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     private static JoinException notForControlPlanes(
             BootstrapToken token, @Nullable Exception cause) {
         return new JoinException(
-                "the token '%s' can only join a worker node: run ./kaptan token create --control-plane to create one for a control plane node"
+                "the token '%s' can only join a worker node: run kaptan token create --control-plane to create one for a control plane node"
                         .formatted(token.id()),
                 cause);
     }

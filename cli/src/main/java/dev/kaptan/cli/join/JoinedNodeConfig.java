@@ -49,7 +49,7 @@ public record JoinedNodeConfig(
         var value = values.getProperty(key);
         if (value == null) {
             throw new IllegalArgumentException(
-                    file + " has no entry for '" + key + "': join again after ./kaptan reset");
+                    file + " has no entry for '" + key + "': join again after kaptan reset");
         }
         return value;
     }

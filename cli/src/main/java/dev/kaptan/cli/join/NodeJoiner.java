@@ -192,7 +192,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
                     rejected);
         }
         throw new JoinException(
-                server + " is not a Kaptan cluster, or ./kaptan token create has not been run");
+                server + " is not a Kaptan cluster, or kaptan token create has not been run");
     }
 
     private void requireUniqueNodeName(KubernetesClient client) {

@@ -33,8 +33,7 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
     private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
-    private static final String TOKEN_CREATE_HINT =
-            "./kaptan token create on the control plane node";
+    private static final String TOKEN_CREATE_HINT = "kaptan token create on the control plane node";
 
     /**
      * Returns the cluster's CA as PEM.

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.pki;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -105,7 +107,7 @@ public final class ClusterPki {
     }
 
     public Path file(String name) {
-        return directory.resolve("pki").resolve(name);
+        return new DataDirectoryLayout(directory).pki().resolve(name);
     }
 
     public Path kubeconfig(String name) {
@@ -165,7 +167,7 @@ public final class ClusterPki {
      * clusters be merged; null for an unnamed cluster.
      */
     private @Nullable String name() throws IOException {
-        var file = directory.resolve("name");
+        var file = new DataDirectoryLayout(directory).name();
         return Files.exists(file) ? Files.readString(file).strip() : null;
     }
 

@@ -112,7 +112,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
     public static ControlPlaneKeys unseal(Map<String, String> sealed, String key) {
         if (!key.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException(
-                    "--certificate-key must be 64 hexadecimal digits, as printed by ./kaptan token"
+                    "--certificate-key must be 64 hexadecimal digits, as printed by kaptan token"
                             + " create --control-plane");
         }
         var files = new LinkedHashMap<String, String>();
@@ -120,7 +120,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
             var text = sealed.get(entry(name));
             if (text == null) {
                 throw new IllegalArgumentException(
-                        "the cluster did not provide its %s: run ./kaptan token create --control-plane for a new join command"
+                        "the cluster did not provide its %s: run kaptan token create --control-plane for a new join command"
                                 .formatted(name));
             }
             files.put(name, decrypt(text, key));
@@ -139,7 +139,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the --certificate-key does not match this --token: copy both from the same"
-                            + " output of ./kaptan token create --control-plane",
+                            + " output of kaptan token create --control-plane",
                     e);
         }
     }

@@ -31,6 +31,7 @@ record Kubeconfig(
             context:
               cluster: %1$s
               user: %4$s
+            namespace: default
         users:
           - name: %4$s
             user:

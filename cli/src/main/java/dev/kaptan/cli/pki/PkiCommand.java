@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Creates certificates and kubeconfigs for a cluster of separate processes. */
-@Command(name = "pki", description = "Generate certificates and kubeconfigs in a directory")
+@Command(
+        name = "pki",
+        hidden = true,
+        description = "Generate certificates and kubeconfigs in a directory.")
 public final class PkiCommand implements Callable<Integer> {
 
     @Option(names = "--out", required = true, description = "Directory to write to")

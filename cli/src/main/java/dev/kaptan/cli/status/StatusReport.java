@@ -3,6 +3,7 @@ package dev.kaptan.cli.status;
 import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.cluster.ClusterReadiness;
 import dev.kaptan.cli.cluster.ManifestsOption;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.cli.supervisor.RestartHistory;
@@ -41,20 +42,23 @@ public record StatusReport(
 
     private static final String OK = "ok";
 
-    public static StatusReport of(Path dataDirectory) throws IOException {
+    public static StatusReport of(Path dataDirectory, RestartHistory restarts) throws IOException {
         try (var client = StoreClient.of(new StoreEndpointsFile(dataDirectory).read())) {
-            return withApi(dataDirectory, StoreReport.of(client).members(), "");
+            return withApi(dataDirectory, restarts, StoreReport.of(client).members(), "");
         } catch (StoreUnreachableException e) {
-            return withApi(dataDirectory, List.of(), String.valueOf(e.getMessage()));
+            return withApi(dataDirectory, restarts, List.of(), String.valueOf(e.getMessage()));
         }
     }
 
     private static StatusReport withApi(
-            Path dataDirectory, List<MemberReport> members, String storeProblem)
+            Path dataDirectory,
+            RestartHistory restarts,
+            List<MemberReport> members,
+            String storeProblem)
             throws IOException {
         var manifests = new ManifestsOption(dataDirectory).lastReport();
-        var restarts = RestartHistory.read(dataDirectory);
-        try (var client = ApiClients.client(dataDirectory.resolve("kubeconfig"))) {
+
+        try (var client = ApiClients.client(new DataDirectoryLayout(dataDirectory).kubeconfig())) {
             var url = client.getMasterUrl().toString();
             try {
                 var state = client.raw("/readyz");
@@ -91,12 +95,7 @@ public record StatusReport(
     public String table() {
         var lines = new ArrayList<String>();
         lines.add("API     " + api + " " + apiState);
-        if (restarts.count() > 0) {
-            lines.add(
-                    "restarts %d, the last at %s: %s"
-                            .formatted(
-                                    restarts.count(), restarts.lastTime(), restarts.lastReason()));
-        }
+        restarts.describe().ifPresent(lines::add);
         for (var node : nodes) {
             lines.add(
                     node.ready()

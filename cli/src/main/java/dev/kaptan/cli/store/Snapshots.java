@@ -45,7 +45,7 @@ public record Snapshots(Path dataDirectory) {
     private static final long ALWAYS_FITS_BYTES = 76L << 20;
 
     private Path root() {
-        return dataDirectory.resolve("snapshots");
+        return new DataDirectoryLayout(dataDirectory).snapshots();
     }
 
     /**
@@ -61,7 +61,7 @@ public record Snapshots(Path dataDirectory) {
     }
 
     private EncryptionKeyFile keys() {
-        return new EncryptionKeyFile(dataDirectory.resolve("pki").resolve(KEYS));
+        return new EncryptionKeyFile(new DataDirectoryLayout(dataDirectory).pki().resolve(KEYS));
     }
 
     /** Writes a backup of the store to a file. */
@@ -132,8 +132,8 @@ public record Snapshots(Path dataDirectory) {
         if (size > ALWAYS_FITS_BYTES
                 && HeapLimit.neededFor(size) > Runtime.getRuntime().maxMemory()) {
             throw new IllegalArgumentException(
-                    ("%s is too large for this cluster's memory: run ./kaptan down, load it, and"
-                                    + " run ./kaptan up, which allocates more")
+                    ("%s is too large for this cluster's memory: run kaptan down, load it, and"
+                                    + " run kaptan up, which allocates more")
                             .formatted(name));
         }
         new BackupFile(state).verify();
@@ -146,7 +146,7 @@ public record Snapshots(Path dataDirectory) {
         var now = ServiceCidrAllocator.of(dataDirectory).saved();
         if (network != null && now != null && !network.equals(now)) {
             throw new IllegalArgumentException(
-                    "%s was saved with a different Service CIDR: run ./kaptan restore %s --force"
+                    "%s was saved with a different Service CIDR: run kaptan restore %s --force"
                             .formatted(name, state));
         }
         return store;

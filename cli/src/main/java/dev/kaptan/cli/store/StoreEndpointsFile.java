@@ -1,5 +1,6 @@
 package dev.kaptan.cli.store;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public record StoreEndpointsFile(Path dataDirectory) {
     private static final String KEY = "key";
 
     private Path path() {
-        return dataDirectory.resolve("run/store");
+        return new DataDirectoryLayout(dataDirectory).storeEndpoints();
     }
 
     public void write(StoreEndpoints store) throws IOException {
@@ -51,7 +52,7 @@ public record StoreEndpointsFile(Path dataDirectory) {
     public StoreEndpoints read() throws IOException {
         if (!Files.exists(path())) {
             throw new IllegalArgumentException(
-                    "there is no cluster in " + dataDirectory + ": run ./kaptan up to create one");
+                    "there is no cluster in " + dataDirectory + ": run kaptan up to create one");
         }
         var values =
                 Files.readAllLines(path()).stream()

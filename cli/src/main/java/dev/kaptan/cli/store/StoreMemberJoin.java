@@ -100,7 +100,7 @@ final class StoreMemberJoin {
             if (deadline.isExceeded(
                     List.of(status.get().appliedIndex(), storeBytes.getAsLong()), TIMEOUT)) {
                 throw new StartupException(
-                        "the other nodes cannot reach this node at %s: open ports %d, %d and %d to them, then run ./kaptan up"
+                        "the other nodes cannot reach this node at %s: open ports %d, %d and %d to them, then run kaptan up"
                                 .formatted(
                                         plane.address(),
                                         plane.port(),

@@ -1,9 +1,12 @@
 package dev.kaptan.cli.store;
 
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -13,24 +16,33 @@ import java.util.List;
 /** Options that select a store, either by data directory or with etcdctl's flags. */
 public final class StoreOptions {
 
-    @Option(names = "--data-dir")
-    private @Nullable Path dataDirectory;
+    @Mixin private ClusterSelector selector = new ClusterSelector();
 
-    @Option(names = "--endpoints", split = ",")
+    @Option(
+            names = "--endpoints",
+            paramLabel = "URL",
+            description = "Endpoints of any store or etcd, instead of the cluster's",
+            split = ",")
     private List<String> endpoints = List.of();
 
-    @Option(names = "--cacert")
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "CA certificate of those endpoints")
     private @Nullable Path ca;
 
-    @Option(names = "--cert")
+    @Option(
+            names = "--cert",
+            paramLabel = "FILE",
+            description = "Client certificate for those endpoints")
     private @Nullable Path certificate;
 
-    @Option(names = "--key")
+    @Option(names = "--key", paramLabel = "FILE", description = "Key of that client certificate")
     private @Nullable Path key;
 
-    /** Returns null without {@code --data-dir}. */
-    public @Nullable Path dataDirectory() {
-        return dataDirectory;
+    /** Returns the selected cluster, which {@code --endpoints} overrides. */
+    public ClusterHandle cluster() throws IOException {
+        return selector.cluster();
     }
 
     /**
@@ -45,9 +57,9 @@ public final class StoreOptions {
         if (!endpoints.isEmpty()) {
             return EtcdctlEndpoints.of(endpoints, ca, certificate, key);
         }
-        if (dataDirectory == null) {
-            throw new IllegalArgumentException("specify --data-dir or --endpoints");
-        }
-        return new StoreEndpointsFile(dataDirectory).read();
+        var cluster = cluster();
+        cluster.requireNotPaused();
+        cluster.require(cluster.layout().storeEndpoints());
+        return new StoreEndpointsFile(cluster.directory()).read();
     }
 }

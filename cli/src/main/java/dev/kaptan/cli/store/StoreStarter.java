@@ -11,7 +11,7 @@ import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.startup.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgress;
 import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.node.StateNode;
 

@@ -1,29 +1,19 @@
 package dev.kaptan.cli.supervisor;
 
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/**
- * The cluster's side of the liveness check: updates the modification time of {@code run/heartbeat}
- * after each healthy period, which needs no free disk space. Does nothing in an unsupervised
- * process.
- */
+/** The cluster's side of the liveness check: reports each healthy period to the supervisor. */
 public final class Heartbeat implements AutoCloseable {
-
-    /** The system property through which the supervisor passes the file's path. */
-    static final String PROPERTY = "kaptan.heartbeat";
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);
 
@@ -34,23 +24,16 @@ public final class Heartbeat implements AutoCloseable {
     private final Thread thread;
     private volatile BooleanSupplier probe = () -> true;
 
-    Heartbeat(@Nullable Path file, Duration period, LongSupplier gcMillis) {
+    Heartbeat(Runnable report, Duration period, LongSupplier gcMillis) {
         this.gcMillis = gcMillis;
         this.thread =
-                Thread.ofPlatform()
-                        .name("heartbeat")
-                        .daemon()
-                        .start(() -> {
-                            if (file != null) {
-                                run(file, period);
-                            }
-                        });
+                Thread.ofPlatform().name("heartbeat").daemon().start(() -> run(report, period));
     }
 
-    public static Heartbeat start() {
-        var file = System.getProperty(PROPERTY);
+    public static Heartbeat start(Path dataDirectory) {
+        var supervisor = new SupervisorClient(new DataDirectoryLayout(dataDirectory));
         return new Heartbeat(
-                file == null ? null : Path.of(file),
+                supervisor::reportHeartbeat,
                 Supervisor.Timing.DEFAULT.period(),
                 Heartbeat::gcMillis);
     }
@@ -67,9 +50,9 @@ public final class Heartbeat implements AutoCloseable {
         return () -> probe = () -> true;
     }
 
-    private void run(Path file, Duration period) {
+    private void run(Runnable report, Duration period) {
         try {
-            touch(file);
+            report.run();
             while (true) {
                 long begin = System.nanoTime();
                 long gcBefore = gcMillis.getAsLong();
@@ -80,22 +63,11 @@ public final class Heartbeat implements AutoCloseable {
                 } else if (!probe.getAsBoolean()) {
                     LOG.warn("liveness check failed: the API server does not respond");
                 } else {
-                    touch(file);
+                    report.run();
                 }
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void touch(Path file) {
-        try {
-            if (!Files.exists(file)) {
-                Files.createFile(file);
-            }
-            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
-        } catch (IOException e) {
-            LOG.warn("Failed to write the heartbeat: {}", e.toString());
         }
     }
 

@@ -1,13 +1,12 @@
 package dev.kaptan.cli.supervisor;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -68,15 +67,17 @@ final class Supervisor {
 
     private static final int SIGNALLED = 128;
 
-    private final Path dataDirectory;
+    private final DataDirectoryLayout layout;
+    private final SupervisorState state = new SupervisorState(this::stop);
     private final Timing timing;
     private final ChildLauncher launch;
     private final Consumer<String> log;
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private @Nullable Process child;
 
-    Supervisor(Path dataDirectory, Timing timing, ChildLauncher launch, Consumer<String> log) {
-        this.dataDirectory = dataDirectory;
+    Supervisor(
+            DataDirectoryLayout layout, Timing timing, ChildLauncher launch, Consumer<String> log) {
+        this.layout = layout;
         this.timing = timing;
         this.launch = launch;
         this.log = log;
@@ -88,14 +89,17 @@ final class Supervisor {
         for (int restarts = 0; ; restarts++) {
             long begin = System.nanoTime();
             var exit = runChild(restarts > 0);
-            boolean wasReady = Files.deleteIfExists(file("ready"));
+            boolean wasReady = state.childExited();
             if (isStopping()
                     || CLEAN_EXIT_CODES.contains(exit.code())
                     || !(wasReady || restarts > 0)) {
                 return exit.code();
             }
             backoff = timing.backoffAfter(backoff, Duration.ofNanos(System.nanoTime() - begin));
-            record(restarts + 1, exit.reason(), backoff);
+            state.countRestart(exit.reason());
+            log.accept(
+                    "restart %d in %d s: %s"
+                            .formatted(restarts + 1, backoff.toSeconds(), exit.reason()));
             if (stopRequested.await(backoff.toMillis(), TimeUnit.MILLISECONDS)) {
                 return exit.code();
             }
@@ -142,11 +146,11 @@ final class Supervisor {
         if (isStopping()) {
             return null;
         }
-        Files.deleteIfExists(file("heartbeat"));
+
         var process = launch.start(restart);
         child = process;
         try {
-            Files.writeString(file("kaptan.pid"), process.pid() + "\n");
+            Files.writeString(layout.clusterPid(), process.pid() + "\n");
         } catch (IOException e) {
             process.destroyForcibly(); // without a PID file, no command could find it
             throw e;
@@ -162,8 +166,11 @@ final class Supervisor {
         long lastBeat = 0;
         int failures = 0;
         while (!process.waitFor(timing.period())) {
-            long beat = file("heartbeat").toFile().lastModified(); // 0 before the first heartbeat
-            boolean alive = beat == 0 || beat != lastBeat || Files.exists(file("paused"));
+            long beat = state.heartbeats();
+            boolean alive =
+                    beat == 0
+                            || beat != lastBeat
+                            || new PauseMarker(layout).isPaused(process.toHandle());
             lastBeat = beat;
             failures = alive ? 0 : failures + 1;
             if (failures >= timing.failureThreshold()) {
@@ -173,19 +180,8 @@ final class Supervisor {
         return ChildExit.of(process.exitValue());
     }
 
-    /** A full disk must not prevent the restart. */
-    private void record(int count, String reason, Duration backoff) {
-        log.accept("restart %d in %d s: %s".formatted(count, backoff.toSeconds(), reason));
-        try {
-            new RestartHistory(
-                            count, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), reason)
-                    .write(dataDirectory);
-        } catch (IOException e) {
-            log.accept("failed to record the restart: " + e.getMessage());
-        }
-    }
-
-    private Path file(String name) {
-        return dataDirectory.resolve("run").resolve(name);
+    /** Returns the handler of the control socket. */
+    SupervisorState state() {
+        return state;
     }
 }

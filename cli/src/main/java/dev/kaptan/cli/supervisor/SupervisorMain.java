@@ -1,16 +1,16 @@
 package dev.kaptan.cli.supervisor;
 
-import com.sun.management.OperatingSystemMXBean;
-
+import dev.kaptan.cli.control.ControlServer;
+import dev.kaptan.cli.control.ControlSocket;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.datadir.MemorySize;
+import dev.kaptan.cli.platform.Platform;
 
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -20,88 +20,109 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The process that {@code kaptan up}, {@code join} and {@code store} start. It claims the data
  * directory, then runs the cluster's JVM under a {@link Supervisor}.
  *
- * @param command the subcommand to run: {@code run}, {@code node} or {@code store}
- * @param flags name and value pairs; they are passed only to the first start, which saves them
+ * @param command the hidden CLI command that the cluster's JVM runs
+ * @param flags in the form {@code --name=value}; only the first start gets them, and saves them
  * @param jvm the cluster's command line up to and including its main class
+ * @param foreground whether the cluster logs to this process's terminal
  */
 public record SupervisorMain(
-        Path dataDirectory, String command, List<String> flags, List<String> jvm) {
+        Path dataDirectory,
+        String command,
+        List<String> flags,
+        List<String> jvm,
+        boolean foreground) {
 
-    /** With this system property, the cluster logs to the terminal. */
-    private static final boolean FOREGROUND = Boolean.getBoolean("kaptan.foreground");
+    /** The last output of a background supervisor: its control socket accepts requests. */
+    public static final String LISTENING = "supervisor: listening";
 
     /**
      * Exits with the code of the cluster's last process.
      *
-     * @param args {@code DATA-DIR COMMAND [FLAG VALUE]... -- JAVA [OPTION]... MAIN-CLASS}
+     * @param args {@code DATA-DIR COMMAND [FLAG=VALUE]... -- JAVA [OPTION]... MAIN-CLASS}
      */
     public static void main(String[] args) throws InterruptedException {
+        Platform.current().detach();
         var arguments = List.of(args);
         int end = arguments.lastIndexOf("--");
-        var main =
-                new SupervisorMain(
-                        Path.of(args[0]),
-                        args[1],
-                        arguments.subList(2, end),
-                        arguments.subList(end + 1, args.length));
         int code = 1;
         try {
-            code = main.run();
-        } catch (IllegalArgumentException e) {
+            code =
+                    new SupervisorMain(
+                                    Path.of(args[0]),
+                                    args[1],
+                                    arguments.subList(2, end),
+                                    arguments.subList(end + 1, args.length),
+                                    false)
+                            .run();
+        } catch (IllegalArgumentException | IOException e) {
             System.err.println("kaptan: " + e.getMessage());
-        } catch (IOException e) {
-            System.err.println(
-                    "kaptan: " + DataDirectoryMarker.unwritableMessage(main.dataDirectory(), e));
         }
         System.exit(code);
     }
 
-    private int run() throws IOException, InterruptedException {
-        DataDirectoryMarker.claim(dataDirectory);
-        Files.createDirectories(dataDirectory.resolve("logs"));
-        var run = Files.createDirectories(dataDirectory.resolve("run"));
-        try (var lock =
-                FileChannel.open(
-                        run.resolve("supervisor.lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null) {
-                throw new IllegalArgumentException(
-                        "another kaptan process is using %s: stop it first, or choose another --data-dir"
-                                .formatted(dataDirectory));
+    /**
+     * Runs the cluster until it stops, and returns its exit code.
+     *
+     * @throws IllegalArgumentException if an option is invalid or the data directory is in use
+     * @throws IOException if the data directory is not writable
+     */
+    public int run() throws IOException, InterruptedException {
+        try {
+            DataDirectoryMarker.claim(dataDirectory);
+            Files.createDirectories(layout().logs());
+            Files.createDirectories(layout().run());
+            try (var lock =
+                    FileChannel.open(
+                            layout().supervisorLock(),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE)) {
+                if (lock.tryLock() == null) {
+                    throw new IllegalArgumentException(
+                            "another kaptan process is using %s: stop it first, or choose another --data-dir"
+                                    .formatted(dataDirectory));
+                }
+                return supervise();
             }
-            var first = child(false); // rejects invalid options before anything is changed
-            Files.deleteIfExists(run.resolve("ready"));
-            Files.deleteIfExists(RestartHistory.file(dataDirectory));
-            Files.writeString(run.resolve("progress"), "");
-            Files.writeString(output(), "");
-            // The launcher waits for this file before it reads the others.
-            Files.writeString(run.resolve("supervisor.pid"), ProcessHandle.current().pid() + "\n");
-            return supervise(restart -> (restart ? childForRestart() : first).start());
+        } catch (IOException e) {
+            throw new IOException(DataDirectoryMarker.unwritableMessage(dataDirectory, e), e);
         }
     }
 
-    private int supervise(Supervisor.ChildLauncher launch)
-            throws IOException, InterruptedException {
+    private int supervise() throws IOException, InterruptedException {
+        var first = child(false); // rejects invalid options before anything is changed
+        Files.writeString(layout().output(), "");
+        Files.writeString(layout().supervisorPid(), ProcessHandle.current().pid() + "\n");
         var supervisor =
-                new Supervisor(dataDirectory, Supervisor.Timing.DEFAULT, launch, this::log);
-        var ended = new CompletableFuture<Boolean>();
+                new Supervisor(
+                        layout(),
+                        Supervisor.Timing.DEFAULT,
+                        restart -> (restart ? childForRestart() : first).start(),
+                        this::log);
+        var exited = new CompletableFuture<Boolean>();
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
                             supervisor.stop();
-                            ended.join();
+                            exited.join();
                         }));
-        try {
+        try (var _ =
+                ControlServer.start(
+                        new ControlSocket(layout().supervisorSocket()), supervisor.state())) {
+            if (!foreground) {
+                System.out.println(LISTENING);
+                System.out.close();
+                System.err.close();
+            }
             return supervisor.run();
         } finally {
-            ended.complete(true);
+            exited.complete(true);
         }
     }
 
@@ -116,14 +137,9 @@ public record SupervisorMain(
 
     ProcessBuilder child(boolean restart) throws IOException {
         var given = restart ? List.<String>of() : flags;
-        var config = new ConfigFile(dataDirectory).read();
-        for (var setting : List.of(ClusterSetting.MEMORY, ClusterSetting.LOGGING_FORMAT)) {
-            int at = given.lastIndexOf(setting.flag());
-            config = at < 0 ? config : config.with(setting, given.get(at + 1));
-        }
+        var config = processSettings(given);
         var args = new ArrayList<>(jvm);
         args.add(1, "-Xmx" + (heapBytes(config) >> 20) + "m");
-        args.add(2, "-D" + Heartbeat.PROPERTY + "=" + dataDirectory.resolve("run/heartbeat"));
         args.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
         args.addAll(given);
         var builder = new ProcessBuilder(args).inheritIO();
@@ -131,37 +147,65 @@ public record SupervisorMain(
         if (format != null) {
             builder.environment().put("KAPTAN_LOGGING_FORMAT", format);
         }
-        return FOREGROUND
+        return foreground
                 ? builder
                 : builder.redirectErrorStream(true)
-                        .redirectOutput(Redirect.appendTo(output().toFile()));
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(layout().output().toFile()));
+    }
+
+    /**
+     * Returns the settings that the JVM needs before it starts: flags, else saved, else variables.
+     */
+    private ClusterConfig processSettings(List<String> given) throws IOException {
+        var config = new ConfigFile(dataDirectory).read();
+        for (var entry :
+                Map.of(
+                                ClusterSetting.MEMORY,
+                                "KAPTAN_HEAP",
+                                ClusterSetting.LOGGING_FORMAT,
+                                "KAPTAN_LOGGING_FORMAT")
+                        .entrySet()) {
+            var setting = entry.getKey();
+            for (var flag : given) {
+                if (flag.startsWith(setting.flag() + "=")) {
+                    config = config.with(setting, flag.substring(setting.flag().length() + 1));
+                }
+            }
+            var variable = System.getenv().getOrDefault(entry.getValue(), "");
+            if (!config.isSet(setting) && !variable.isEmpty()) {
+                config = config.with(setting, variable);
+            }
+        }
+        return config;
     }
 
     private long heapBytes(ClusterConfig config) {
-        var limit =
-                config.isSet(ClusterSetting.MEMORY)
-                        ? config.get(ClusterSetting.MEMORY)
-                        : System.getenv("KAPTAN_HEAP");
-        if (limit != null && !limit.isEmpty()) {
+        var limit = config.get(ClusterSetting.MEMORY);
+        if (limit != null) {
             return MemorySize.parse(limit).bytes();
         }
-        var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return HeapLimit.of(
-                system.getTotalMemorySize(), new DataDirectoryLayout(dataDirectory).storeBytes());
+        var system =
+                ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
+        return HeapLimit.of(system.getTotalMemorySize(), layout().storeBytes());
     }
 
-    private Path output() {
-        return dataDirectory.resolve("logs/stdout.log");
+    private DataDirectoryLayout layout() {
+        return new DataDirectoryLayout(dataDirectory);
     }
 
+    /** A full disk must not prevent a restart. */
     private void log(String message) {
         var line =
                 "%s supervisor: %s%n"
                         .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS), message);
         try {
-            if (!FOREGROUND) {
+            if (!foreground) {
                 Files.writeString(
-                        output(), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        layout().output(),
+                        line,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
                 return;
             }
         } catch (IOException e) {

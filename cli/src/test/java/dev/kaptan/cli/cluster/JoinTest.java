@@ -114,7 +114,7 @@ class JoinTest {
                         throw new AssertionError(e);
                     }
                 },
-                response -> response.contains("or has expired: run ./kaptan token create"));
+                response -> response.contains("or has expired: run kaptan token create"));
     }
 
     /** A user who may join a worker node must not get the keys of the whole cluster. */

@@ -1,9 +1,13 @@
 package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.command.LeaveCommand;
 import dev.kaptan.cli.command.RestoreCommand;
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.CertificateSubjects;
@@ -46,6 +50,7 @@ class LastControlPlaneNodeTest {
     /** The node was killed, and others may have joined since it last saved the member list. */
     @Test
     void skipsMemberRemovalOnlyWhenNoOtherMemberCanExist() throws IOException {
+        DataDirectoryMarker.claim(directory);
         new ClusterPki(directory, Clock.systemUTC())
                 .ensure(
                         new CertificateSubjects(
@@ -57,9 +62,12 @@ class LastControlPlaneNodeTest {
         int free = FreePorts.find(1).state();
 
         ALONE.expectingOthers(free).write(directory);
-        assertThat(run(new LeaveCommand(Duration.ZERO), "--state-port", "" + free)).isNotZero();
+        new ConfigFile(directory)
+                .write(ClusterConfig.DEFAULTS.with(ClusterSetting.STATE_PORT, free));
+        var departure = new ControlPlaneDeparture(directory, Duration.ZERO);
+        assertThatThrownBy(departure::leave).hasMessageContaining("reset --force");
         ALONE.write(directory);
-        assertThat(run(new LeaveCommand(), "--state-port", "" + free)).isZero();
+        assertThatCode(departure::leave).doesNotThrowAnyException();
     }
 
     /** The other nodes would keep running, leaving two clusters with the same name. */

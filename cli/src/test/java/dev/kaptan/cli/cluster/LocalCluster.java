@@ -4,16 +4,16 @@ import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.command.RunCommand;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.control.ControlSocket;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-import sun.misc.Signal;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +59,10 @@ public final class LocalCluster implements AutoCloseable {
                         () -> {
                             try {
                                 process.run((pki, readiness) -> {
-                                    RunCommand.announce(options, options.store(pki), "ready");
+                                    RunCommand.announce(
+                                            options,
+                                            options.store(pki),
+                                            new SupervisorClient.Ready("ready", false));
                                     ready.complete(null);
                                 });
                             } catch (Exception | Error e) {
@@ -92,16 +95,15 @@ public final class LocalCluster implements AutoCloseable {
         ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Sends a request as the launcher does, and returns the response. */
+    /** Sends a request as the CLI does; returns an exit code and the message on two lines. */
     public String sendRequest(String request) throws IOException {
-        var run = options.dataDirectory().resolve("run");
-        var id = request.replaceAll("\\W", "-") + "-" + System.nanoTime();
-        var response = run.resolve("answer-" + id);
-        Files.writeString(run.resolve("new-" + id), request + "\n");
-        Files.move(run.resolve("new-" + id), run.resolve("request-" + id));
-        Signal.raise(new Signal(LauncherRequests.SIGNAL));
-        InMemoryCluster.await(request, () -> Files.exists(response), there -> there);
-        return Files.readString(response);
+        var socket =
+                new ControlSocket(new DataDirectoryLayout(options.dataDirectory()).clusterSocket());
+        try {
+            return "0\n" + socket.call(request.split(" ", 2)).getFirst() + "\n";
+        } catch (IllegalArgumentException rejected) {
+            return "1\nkaptan: " + rejected.getMessage() + "\n";
+        }
     }
 
     public KubernetesClient client() {

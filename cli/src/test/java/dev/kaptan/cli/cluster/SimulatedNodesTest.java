@@ -3,6 +3,7 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.status.StatusReport;
+import dev.kaptan.cli.supervisor.RestartHistory;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -209,7 +210,7 @@ class SimulatedNodesTest {
 
     @Test
     void theStatusSaysThatContainersAreSimulated() throws IOException {
-        assertThat(StatusReport.of(cluster.options().dataDirectory()).table())
+        assertThat(StatusReport.of(cluster.options().dataDirectory(), RestartHistory.NONE).table())
                 .contains("node-1 Ready (its containers are simulated)");
         assertThat(Files.exists(cluster.options().dataDirectory().resolve("simulated"))).isTrue();
     }

@@ -2,14 +2,19 @@ package dev.kaptan.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.control.ControlServer;
+import dev.kaptan.cli.control.ControlSocket;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.runtime.address.Ipv4;
 import dev.kaptan.runtime.host.CidrClaims;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class ServiceCidrAllocatorTest {
 
@@ -20,14 +25,31 @@ class ServiceCidrAllocatorTest {
         return new ServiceCidrAllocator(directory.resolve(cluster), claims);
     }
 
+    /** Returns the progress that choosing the expected network reports to the supervisor. */
+    private String chooseReporting(String cluster, ServiceNetwork expected) throws IOException {
+        var reported = new StringBuffer();
+        var socket =
+                new ControlSocket(
+                        new DataDirectoryLayout(directory.resolve(cluster)).supervisorSocket());
+        try (var _ =
+                ControlServer.start(
+                        socket,
+                        (request, _) -> {
+                            reported.append(request.getLast());
+                            return List.of();
+                        })) {
+            assertThat(of(cluster).choose(null)).isEqualTo(expected);
+        }
+        return reported.toString();
+    }
+
     @Test
-    void everyNewClusterGetsItsOwnNetworkAndKeepsIt() {
+    void everyNewClusterGetsItsOwnNetworkAndKeepsIt() throws IOException {
         var first = of("a").choose(null);
         var second = of("b").choose(null);
         assertThat(second.ranges()).doesNotContainAnyElementsOf(first.ranges());
         assertThat(of("a").choose(null)).isEqualTo(first);
-        assertThat(of("b").choose(null)).isEqualTo(second);
-        assertThat(directory.resolve("b/run/progress")).doesNotExist();
+        assertThat(chooseReporting("b", second)).isEmpty();
     }
 
     @Test
@@ -45,13 +67,10 @@ class ServiceCidrAllocatorTest {
         Files.createDirectories(directory.resolve("a/state/log"));
         Files.createDirectories(directory.resolve("b/pki"));
         Files.createFile(directory.resolve("b/pki/ca.crt"));
-        assertThat(of("a").choose(null)).isEqualTo(ServiceNetwork.DEFAULT);
-        assertThat(directory.resolve("a/run/progress")).doesNotExist();
-        assertThat(of("b").choose(null)).isEqualTo(ServiceNetwork.DEFAULT);
-        assertThat(directory.resolve("b/run/progress"))
-                .content()
+        assertThat(chooseReporting("a", ServiceNetwork.DEFAULT)).isEmpty();
+        assertThat(chooseReporting("b", ServiceNetwork.DEFAULT))
                 .contains("10.96.0.0/16")
-                .contains("./kaptan reset");
+                .contains("kaptan reset");
         assertThat(of("b").release()).as("what the first still needs").isEmpty();
     }
 

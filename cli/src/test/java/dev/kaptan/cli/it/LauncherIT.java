@@ -3,11 +3,10 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -25,10 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/**
- * Tests the launcher's own logic in {@code ./kaptan up}, using a stub build that has no classes and
- * exits immediately.
- */
+/** Tests the commands that need no running cluster, through {@code ./kaptan}. */
 class LauncherIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -44,6 +40,24 @@ class LauncherIT {
                     "yes");
 
     @TempDir private Path directory;
+
+    /**
+     * Creates a build whose CLI works and whose cluster fails at once, because Spring is missing.
+     */
+    private Path brokenBuild() throws IOException {
+        var build = Path.of(BUILT.get("KAPTAN_DIST"));
+        var dist = Files.createDirectories(directory.resolve("dist/lib")).getParent();
+        Files.copy(
+                build.resolve("bin/kaptan"),
+                Files.createDirectory(dist.resolve("bin")).resolve("kaptan"));
+        for (var jar : DataDirectoryLayout.children(build.resolve("lib"))) {
+            if (!jar.startsWith("spring-") && !jar.startsWith("kubernetes-")) {
+                Files.createSymbolicLink(
+                        dist.resolve("lib").resolve(jar), build.resolve("lib").resolve(jar));
+            }
+        }
+        return dist;
+    }
 
     private String up() {
         return up("data");
@@ -66,25 +80,28 @@ class LauncherIT {
     /** As on a host where the training run takes longer than the cache is worth. */
     @Test
     void aFailedAotCacheIsAttemptedOncePerBuild() throws Exception {
-        var library = Files.createDirectories(directory.resolve("dist/lib")).resolve("new.jar");
-        assertThat(up()).contains(TRAINS, "there is no cache").contains("kaptan: it did not start");
-        assertThat(up()).doesNotContain(TRAINS, "cache").contains("kaptan: it did not start");
+        var library = brokenBuild().resolve("lib/new.jar");
+        assertThat(up())
+                .contains(TRAINS, "The cache was not created")
+                .contains("kaptan: the cluster did not start");
+        assertThat(up())
+                .doesNotContain(TRAINS, "cache")
+                .contains("kaptan: the cluster did not start");
         Thread.sleep(10);
         Files.createFile(library);
         assertThat(up()).contains(TRAINS);
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "flock is on Linux only")
     void clustersThatStartConcurrentlyBuildOneCache() throws Exception {
-        Files.createDirectories(directory.resolve("dist/lib"));
+        brokenBuild();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var starts =
                     Stream.of("a", "b", "c", "d")
                             .map(data -> CompletableFuture.supplyAsync(() -> up(data), threads))
                             .toList();
             assertThat(starts.stream().map(CompletableFuture::join))
-                    .allMatch(args -> args.contains("kaptan: it did not start"))
+                    .allMatch(args -> args.contains("kaptan: the cluster did not start"))
                     .filteredOn(args -> args.contains(TRAINS))
                     .hasSize(1);
         }
@@ -110,7 +127,7 @@ class LauncherIT {
             Files.writeString(program, "#!/bin/sh\nlocale charmap\n");
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         }
-        Files.createDirectories(directory.resolve("dist/lib"));
+        brokenBuild();
         var started =
                 launcher(
                         Map.of(
@@ -125,24 +142,24 @@ class LauncherIT {
                         "up",
                         "--data-dir",
                         directory.resolve("data").toString());
-        assertThat(started.errors()).endsWith(": UTF-8\n");
+        assertThat(started.output()).isEqualTo("UTF-8\n");
     }
 
     @Test
     void doctorReportsProblemsAndFixes() throws Exception {
-        var kernel = Files.createDirectories(directory.resolve("proc/sys/fs/inotify"));
-        Files.writeString(kernel.resolve("max_user_instances"), "128\n");
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var port = String.valueOf(taken.getLocalPort());
             var found =
                     launcher(
                             Map.of(
+                                    "KAPTAN_DIST",
+                                    BUILT.get("KAPTAN_DIST"),
                                     "HTTPS_PROXY",
                                     "http://proxy:3128",
                                     "NO_PROXY",
                                     "example.org",
-                                    "KAPTAN_DOCTOR_PROC",
-                                    directory.resolve("proc").toString()),
+                                    "no_proxy",
+                                    ""),
                             "doctor",
                             "--state-port",
                             port,
@@ -150,10 +167,8 @@ class LauncherIT {
                             directory.resolve("data").toString());
             assertThat(found.exitCode()).isEqualTo(1);
             assertThat(found.output())
-                    .contains("FIX   port " + port + " is taken")
-                    .contains("start with another --state-port")
-                    .contains("export NO_PROXY=127.0.0.1,localhost,example.org")
-                    .contains("sudo sysctl fs.inotify.max_user_instances=8192");
+                    .containsPattern("FIX   port " + port + " is .*--state-port")
+                    .contains("export NO_PROXY=127.0.0.1,localhost,example.org");
         }
         assertThat(directory.resolve("data")).doesNotExist();
     }
@@ -163,18 +178,22 @@ class LauncherIT {
         var script =
                 """
                 source <(./kaptan completion bash)
-                COMP_WORDS=(./kaptan sn) COMP_CWORD=1; _kaptan; echo "${COMPREPLY[@]}"
-                COMP_WORDS=(./kaptan snapshot l) COMP_CWORD=2; _kaptan; echo "${COMPREPLY[@]}"
-                COMP_WORDS=(./kaptan up --man) COMP_CWORD=2; _kaptan; echo "${COMPREPLY[@]}"
+                COMP_LINE="./kaptan sn" COMP_WORDS=(./kaptan sn) COMP_CWORD=1; _complete_kaptan; echo "${COMPREPLY[@]}"
+                COMP_LINE="./kaptan snapshot l" COMP_WORDS=(./kaptan snapshot l) COMP_CWORD=2; _complete_kaptan; echo "${COMPREPLY[@]}"
+                COMP_LINE="./kaptan up --man" COMP_WORDS=(./kaptan up --man) COMP_CWORD=2; _complete_kaptan; echo "${COMPREPLY[@]}"
                 """;
-        var args = ExternalCommand.of("bash", "-c", script).in(TestCluster.ROOT).run(TIMEOUT);
+        var args =
+                ExternalCommand.of("bash", "-c", script)
+                        .in(TestCluster.ROOT)
+                        .with(BUILT)
+                        .run(TIMEOUT);
         assertThat(args.orThrow().lines()).containsExactly("snapshot", "load list", "--manifests");
-        assertThat(launcher(Map.of(), "completion", "tcsh").exitCode()).isEqualTo(1);
+        assertThat(launcher(BUILT, "completion", "tcsh").exitCode()).isEqualTo(1);
     }
 
     @Test
     void namedClustersHaveTheirOwnDirectory() throws Exception {
-        var environment = Map.<String, String>of();
+        var environment = BUILT;
         var named = TestCluster.ROOT.resolve(".kaptan-launcher-it");
         try {
             Files.createDirectories(named.resolve("pki"));
@@ -184,9 +203,9 @@ class LauncherIT {
             TestCluster.delete(named);
         }
         assertThat(launcher(environment, "status", "--name", "../x").errors())
-                .contains("'../x' is no name for a cluster");
+                .contains("invalid cluster name '../x'");
         assertThat(launcher(environment, "status", "--name", "a", "--data-dir", "b").errors())
-                .contains("a cluster has --name or --data-dir, not both");
+                .contains("--name and --data-dir are mutually exclusive");
     }
 
     @Test
@@ -207,7 +226,7 @@ class LauncherIT {
                 .endsWith("/50%% of $$a\"");
         assertThat(data.resolve("config.yaml")).content().contains("\nnodes: 3\n");
         assertThat(systemd.unit()).as("shown to everybody").doesNotContain("word");
-        assertThat(systemd.unit()).as("none of its words ran").contains("# ./kaptan down waits");
+        assertThat(systemd.unit()).as("none of its words ran").contains("# kaptan down kills");
         assertThat(data.resolve("autostart"))
                 .content()
                 .contains(
@@ -223,7 +242,7 @@ class LauncherIT {
             ExternalCommand.of("systemd-analyze", "verify", file).run(TIMEOUT).orThrow();
         }
         assertThat(launcher(environment, "autostart", at[0], at[1]).output())
-                .startsWith("This cluster starts with the machine");
+                .startsWith("This cluster starts at boot");
 
         Files.writeString(
                 systemd.file(),
@@ -246,21 +265,23 @@ class LauncherIT {
         return environment;
     }
 
-    /** Otherwise systemd would treat the killed process as failed and restart the cluster. */
     @Test
-    void systemdIsNotifiedBeforeAHungClusterIsKilled() throws Exception {
-        var systemd = FakeSystemd.in(directory.resolve("systemd"));
-        var data = cluster(directory.resolve("stuck"));
-        launcher(environment(systemd), "autostart", "on", "--data-dir", data.toString()).orThrow();
-        var environment = new HashMap<>(systemd.environment());
-        environment.put("root", TestCluster.ROOT.toString());
-        environment.put("data", data.toString());
-        ExternalCommand.of("bash", "-euc", ". \"$root/tools/autostart\"; expect_end")
-                .with(environment)
-                .run(TIMEOUT)
-                .orThrow();
-        assertThat(systemd.calls())
-                .endsWith("--no-block stop " + systemd.file().getFileName() + "\n");
+    void reportsAJavaThatIsTooOldInOneLine() throws Exception {
+        var script = Files.readString(Path.of(BUILT.get("KAPTAN_DIST"), "bin/kaptan"));
+        var bin = Files.createDirectories(directory.resolve("old/bin"));
+        Files.writeString(bin.resolveSibling("release"), "JAVA_VERSION=\"21.0.2\"\n");
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/sh"));
+        // No installed Java is new enough for this copy.
+        var copy = Files.writeString(bin.resolve("kaptan"), script.replace("-ge 25", "-ge 999"));
+        var result =
+                ExternalCommand.of("sh", copy.toString(), "up")
+                        .with(Map.of("JAVA_HOME", bin.getParent().toString()))
+                        .run(TIMEOUT);
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.errors().lines())
+                .singleElement()
+                .asString()
+                .contains("Java 25 or newer is required");
     }
 
     @Test
@@ -272,7 +293,7 @@ class LauncherIT {
                 data.getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
         var on = new String[] {"autostart", "on", "--data-dir", data.toString()};
         assertThat(launcher(environment(systemd), on).output())
-                .contains("Careful: ", data.getParent().toString());
+                .contains("Warning: ", data.getParent().toString());
     }
 
     @Test
@@ -292,10 +313,10 @@ class LauncherIT {
     void commandsReportThatNoClusterIsRunning() throws Exception {
         var data = Files.createDirectories(directory.resolve("data/pki")).getParent().toString();
         for (var command : List.of("pause", "resume")) {
-            assertThat(launcher(Map.of(), command, "--data-dir", data).errors())
-                    .contains("Kaptan does not run: ./kaptan up --data-dir");
+            assertThat(launcher(BUILT, command, "--data-dir", data).errors())
+                    .contains("Kaptan is not running: ./kaptan up --data-dir");
         }
-        assertThat(launcher(Map.of(), "snapshot", "save", "--data-dir", data).errors())
-                .contains("say ./kaptan snapshot save NAME");
+        assertThat(launcher(BUILT, "snapshot", "save", "--data-dir", data).errors())
+                .contains("kaptan snapshot save NAME");
     }
 }

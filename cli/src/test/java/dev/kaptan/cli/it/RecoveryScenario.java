@@ -57,7 +57,7 @@ abstract class RecoveryScenario extends SingleNodeScenario {
     @Test
     void aSecondUpReportsThatTheClusterIsAlreadyRunning() {
         assertThat(cluster.launcher("up").orThrow()).contains("runs already");
-        assertThat(cluster.launcher("status").orThrow()).contains("Kaptan runs", "Ready");
+        assertThat(cluster.launcher("status").orThrow()).contains("Kaptan is running", "Ready");
     }
 
     @Test

@@ -54,7 +54,7 @@ class StateMembersIT {
 
             cluster.launcher("down").orThrow();
             assertThat(cluster.launcher("restore", file, "--force").orThrow())
-                    .contains("Run ./kaptan up to start");
+                    .contains("Run ./kaptan up", "to start the restored cluster");
             cluster.start();
 
             assertThat(roles(cluster.launcher("status"))).isEqualTo(THREE);
@@ -147,9 +147,10 @@ class StateMembersIT {
     private static void migrateTo(RealEtcd target, TestCluster source) {
         assertThat(source.launcher("store").orThrow())
                 .contains("Only the store is running, at https://");
-        assertThat(source.launcher("up").all()).contains("only the store runs", "./kaptan down");
+        assertThat(source.launcher("up").all())
+                .contains("only the store is running", "./kaptan down");
         assertThat(source.launcher("status").all())
-                .contains("Only the store runs", "does not respond", "leader");
+                .contains("Only the store is running", "does not respond", "leader");
         var environment = source.environment();
         var from =
                 List.of(

@@ -4,31 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 @Timeout(120)
 class HeartbeatTest {
 
     private static final Duration PERIOD = Duration.ofMillis(5);
-    private static final FileTime OLD = FileTime.fromMillis(1000);
 
-    @TempDir Path directory;
-
-    /** Counts the checks, each of which reads the collector's time twice. */
+    /** Counts the checks; each reads the garbage collection time twice. */
     private final Semaphore readings = new Semaphore(0);
 
+    private final AtomicInteger reports = new AtomicInteger();
     private volatile boolean thrashing;
     private long gcMillis;
 
     private Heartbeat start() {
         return new Heartbeat(
-                directory.resolve("heartbeat"),
+                reports::incrementAndGet,
                 PERIOD,
                 () -> {
                     readings.release();
@@ -37,11 +32,11 @@ class HeartbeatTest {
                 });
     }
 
-    private boolean beats() throws Exception {
+    private boolean beats() throws InterruptedException {
         awaitTwoChecks();
-        Files.setLastModifiedTime(directory.resolve("heartbeat"), OLD);
+        int before = reports.get();
         awaitTwoChecks();
-        return !Files.getLastModifiedTime(directory.resolve("heartbeat")).equals(OLD);
+        return reports.get() > before;
     }
 
     private void awaitTwoChecks() throws InterruptedException {
@@ -52,7 +47,7 @@ class HeartbeatTest {
     @Test
     void stopsWhileTheProbeFails() throws Exception {
         try (var heartbeat = start()) {
-            try (var probe = heartbeat.registerProbe(() -> false)) {
+            try (var _ = heartbeat.registerProbe(() -> false)) {
                 assertThat(beats()).isFalse();
             }
             assertThat(beats()).isTrue();
@@ -61,7 +56,7 @@ class HeartbeatTest {
 
     @Test
     void stopsWhileTheProcessOnlyCollectsGarbage() throws Exception {
-        try (var heartbeat = start()) {
+        try (var _ = start()) {
             assertThat(beats()).isTrue();
             thrashing = true;
             assertThat(beats()).isFalse();

@@ -1,0 +1,166 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.cluster.ManifestsOption;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.install.ClusterJvm;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.platform.BootService;
+import dev.kaptan.cli.platform.Platform;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/** Starts a cluster when the host boots. */
+@Command(
+        name = "autostart",
+        description = {
+            "Start a cluster when the host boots (systemd).",
+            "Without an argument, shows the current setting. With on, it also saves the options of"
+                    + " up."
+        },
+        footer = {"  kaptan autostart on", "  kaptan autostart off"})
+final class AutostartCommand implements Callable<Integer> {
+
+    /** The variables that a start reads. A service manager provides none of the user's. */
+    private static final Pattern VARIABLES =
+            Pattern.compile(
+                    "KAPTAN_(DIST|HEAP|TIERED|NO_AOT|LOGGING_FORMAT)|DOCKER_HOST|SSL_CERT_FILE|XDG_(DATA|CACHE)_HOME|(?i:(https?|no)_proxy)");
+
+    private static final int STICKY = 01000;
+    private static final int GROUP_WRITABLE = 020;
+    private static final int WORLD_WRITABLE = 02;
+
+    enum Action {
+        ON,
+        OFF;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "on|off",
+            description = "Install or remove the service")
+    private @Nullable Action action;
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        var warnings = action == Action.ON ? install(cluster) : List.<String>of();
+        if (action == Action.OFF) {
+            cluster.bootService().uninstall();
+            if (cluster.exists()) {
+                Files.deleteIfExists(cluster.layout().bootEnvironment());
+            }
+        }
+        var unit = cluster.bootService().installedAt();
+        System.out.println(
+                unit == null
+                        ? "This cluster does not start at boot: "
+                                + cluster.command("autostart on")
+                                + " changes that."
+                        : "This cluster starts at boot, with the options in %s (%s)."
+                                .formatted(cluster.layout().config(), unit));
+        warnings.forEach(System.out::println);
+        return 0;
+    }
+
+    private List<String> install(ClusterHandle cluster) throws IOException, InterruptedException {
+        var layout = cluster.layout();
+        cluster.require(cluster.isJoinedNode() ? layout.membership() : layout.pki());
+        var flags = ConfigFlags.specifiedFlags(spec);
+        ManifestsOption.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
+        DataDirectoryMarker.claim(cluster.directory());
+        var config = new ConfigFile(cluster.directory());
+        config.write(config.read().with(flags));
+
+        var environment = new HashMap<>(System.getenv());
+        environment.keySet().removeIf(VARIABLES.asMatchPredicate().negate());
+        environment.values().removeIf(String::isEmpty);
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        var start = cluster.isJoinedNode() && !cluster.hasSharedControlPlane() ? "join" : "up";
+        var warnings =
+                new ArrayList<>(
+                        cluster.bootService()
+                                .install(
+                                        new BootService.Definition(
+                                                command(cluster, start),
+                                                command(cluster, "down"),
+                                                layout.supervisorPid(),
+                                                layout.bootEnvironment(),
+                                                environment)));
+        var replaceable =
+                Platform.current().isRoot() ? replaceableByOthers(cluster) : Set.<String>of();
+        if (!replaceable.isEmpty()) {
+            warnings.add(
+                    "Warning: other users can become root by replacing what root runs at boot: "
+                            + String.join(" ", replaceable));
+        }
+        return warnings;
+    }
+
+    private static List<String> command(ClusterHandle cluster, String name) {
+        return List.of(
+                cluster.installation().script().toString(),
+                name,
+                "--data-dir",
+                cluster.directory().toString());
+    }
+
+    private static Set<String> replaceableByOthers(ClusterHandle cluster) throws IOException {
+        var installation = cluster.installation();
+        var found = new TreeSet<String>();
+        var inputs =
+                List.of(
+                        installation.script(),
+                        installation.script().resolveSibling("tools"),
+                        installation.home().resolve("bin"),
+                        installation.lib(),
+                        ClusterJvm.java(),
+                        cluster.layout().bootEnvironment());
+        for (var input : inputs) {
+            for (var path = input; path != null; path = path.getParent()) {
+                if (Files.exists(path) && isWritableByOthers(path)) {
+                    found.add(path.toString());
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean isWritableByOthers(Path path) throws IOException {
+        int mode = (Integer) Files.getAttribute(path, "unix:mode");
+        boolean otherGroup =
+                (mode & GROUP_WRITABLE) != 0 && !Files.getAttribute(path, "unix:gid").equals(0);
+        return !Files.getAttribute(path, "unix:uid").equals(0)
+                || ((mode & STICKY) == 0 && ((mode & WORLD_WRITABLE) != 0 || otherGroup));
+    }
+}

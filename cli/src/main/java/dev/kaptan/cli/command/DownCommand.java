@@ -1,0 +1,36 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterStopper;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Stops a cluster and keeps its data and containers. */
+@Command(
+        name = "down",
+        description = {
+            "Stop a cluster and keep its data.",
+            "Its containers keep running, and the next start adopts them."
+        },
+        footer = {"  kaptan down", "  kaptan down --name staging"})
+final class DownCommand implements Callable<Integer> {
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        System.out.println(
+                new ClusterStopper(cluster).stop(System.out::println)
+                        ? "Kaptan has stopped. Its containers keep running until the next start"
+                                + " adopts them; "
+                                + cluster.command("reset")
+                                + " removes them."
+                        : "Kaptan is not running.");
+        return 0;
+    }
+}

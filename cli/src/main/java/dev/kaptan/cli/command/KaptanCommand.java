@@ -1,0 +1,137 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.audit.AuditCommand;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.pki.PkiCommand;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.util.List;
+import java.util.Set;
+
+/** The root command. It defines the list of commands and how all of them parse and fail. */
+@Command(
+        name = "kaptan",
+        description = "Run a Kubernetes-compatible cluster in one JVM.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {"  kaptan up", "  kaptan kubectl get nodes", "  kaptan up --help"})
+public final class KaptanCommand implements Runnable {
+
+    /** In the order of the help. */
+    private static final List<Class<?>> COMMANDS =
+            List.of(
+                    UpCommand.class,
+                    DownCommand.class,
+                    StatusCommand.class,
+                    ListCommand.class,
+                    ResetCommand.class,
+                    KubectlCommand.class,
+                    KubeconfigCommand.class,
+                    EnvCommand.class,
+                    UiCommand.class,
+                    LogsCommand.class,
+                    DoctorCommand.class,
+                    PauseCommand.class,
+                    ResumeCommand.class,
+                    LoadCommand.class,
+                    SnapshotCommand.class,
+                    BackupCommand.class,
+                    RestoreCommand.class,
+                    MigrateStateCommand.class,
+                    StoreCommand.class,
+                    TokenCommand.class,
+                    JoinCommand.class,
+                    EngineCommand.class,
+                    AutostartCommand.class,
+                    WhyCommand.class,
+                    AuditCommand.class,
+                    CheckCommand.class,
+                    SecretsCommand.class,
+                    CompletionCommand.class,
+                    VersionCommand.class,
+                    HelpCommand.class,
+                    RunCommand.class,
+                    RunStoreCommand.class,
+                    NodeCommand.class,
+                    TrainCommand.class,
+                    CreateCacheCommand.class,
+                    AwaitCommand.class,
+                    PkiCommand.class);
+
+    private static final Set<String> NEED_ALL_COMMANDS = Set.of("help", "completion");
+    private static final int HELP_WIDTH = 100;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    /** Returns a parser with every command, for help and for generated references. */
+    public static CommandLine parser() {
+        return parserOf(COMMANDS);
+    }
+
+    /** Returns a parser with only the invoked command, which starts faster. */
+    public static CommandLine parserFor(List<String> arguments) {
+        var name = arguments.isEmpty() ? "" : arguments.getFirst();
+        var invoked =
+                COMMANDS.stream()
+                        .filter(type -> type.getAnnotation(Command.class).name().equals(name))
+                        .toList();
+        return parserOf(invoked.isEmpty() || NEED_ALL_COMMANDS.contains(name) ? COMMANDS : invoked);
+    }
+
+    private static CommandLine parserOf(List<Class<?>> commands) {
+        var root = new CommandLine(new KaptanCommand());
+        // Only the constructor applies the model transformer of a command.
+        commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
+        complete(root);
+        return root.setCaseInsensitiveEnumValuesAllowed(true)
+                .setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false)
+                .setUsageHelpWidth(HELP_WIDTH)
+                .setUsageHelpLongOptionsMaxWidth(HELP_WIDTH / 3)
+                .setParameterExceptionHandler(
+                        (failure, _) -> fail(failure.getCommandLine(), failure))
+                .setExecutionExceptionHandler((failure, command, _) -> fail(command, failure));
+    }
+
+    private static void complete(CommandLine command) {
+        var spec = command.getCommandSpec();
+        if (spec.findOption("--help") == null) {
+            spec.addOption(
+                    OptionSpec.builder("-h", "--help")
+                            .usageHelp(true)
+                            .description("Show this help")
+                            .build());
+        }
+        if (spec.findOption("--name") != null) {
+            ConfigFlags.addIgnoredFlags(spec);
+        }
+        spec.usageMessage()
+                .abbreviateSynopsis(true)
+                .sortOptions(false)
+                .descriptionHeading("%n")
+                .parameterListHeading("%nArguments:%n")
+                .optionListHeading("%nOptions:%n")
+                .commandListHeading("%nCommands:%n")
+                .footerHeading(spec.usageMessage().footer().length == 0 ? "" : "%nExamples:%n");
+        command.getSubcommands().values().forEach(KaptanCommand::complete);
+    }
+
+    private static int fail(CommandLine command, Exception failure) {
+        command.getErr()
+                .println(
+                        failure instanceof ParameterException invalid
+                                ? UsageErrors.describe(invalid)
+                                : ErrorMessages.of(failure));
+        return 1;
+    }
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+}

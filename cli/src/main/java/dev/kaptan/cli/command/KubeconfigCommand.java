@@ -1,0 +1,49 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.kubeconfig.UserKubeconfig;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.platform.UserDirectories;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.Callable;
+
+/** Prints a cluster's admin kubeconfig, or adds it to the user's. */
+@Command(
+        name = "kubeconfig",
+        description = "Print the admin kubeconfig, or add it to your own.",
+        footer = {"  kaptan kubeconfig --merge", "  kaptan kubeconfig > admin.conf"})
+final class KubeconfigCommand implements Callable<Integer> {
+
+    @Option(
+            names = "--merge",
+            description =
+                    "Add the cluster to $KUBECONFIG or ~/.kube/config and select its context; reset"
+                            + " removes it again")
+    private boolean merge;
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Override
+    public Integer call() throws IOException {
+        var cluster = selector.cluster();
+        var kubeconfig = cluster.require(cluster.layout().kubeconfig());
+        if (merge) {
+            var target = userKubeconfig();
+            System.out.printf(
+                    "Added the context %s to %s and selected it.%n",
+                    target.merge(cluster.layout()), target.file());
+        } else {
+            System.out.print(Files.readString(kubeconfig));
+        }
+        return 0;
+    }
+
+    static UserKubeconfig userKubeconfig() {
+        return UserKubeconfig.find(System.getenv("KUBECONFIG"), UserDirectories.home());
+    }
+}

@@ -1,0 +1,62 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterState;
+import dev.kaptan.cli.output.TextTable;
+
+import picocli.CommandLine.Command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/** Lists the named clusters of this installation. */
+@Command(
+        name = "list",
+        description = "List the default cluster and all named clusters.",
+        footer = "  kaptan list")
+final class ListCommand implements Callable<Integer> {
+
+    private static final Pattern SERVER = Pattern.compile("(?m)^ *server: (.*)");
+
+    @Override
+    public Integer call() throws IOException {
+        var installation = Installation.current();
+        var rows = new ArrayList<>(List.of(List.of("NAME", "STATE", "API", "KUBECONFIG")));
+        for (var directory : installation.dataDirectories()) {
+            var cluster = new ClusterHandle(installation, directory);
+            if (cluster.exists()) {
+                rows.add(
+                        List.of(
+                                String.valueOf(cluster.name()),
+                                state(cluster.state()),
+                                server(cluster),
+                                cluster.layout().kubeconfig().toString()));
+            }
+        }
+        TextTable.of(rows).forEach(System.out::println);
+        return 0;
+    }
+
+    private static String state(ClusterState state) {
+        return state.role() == ClusterRole.STORE
+                ? "store"
+                : state.phase().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String server(ClusterHandle cluster) throws IOException {
+        if (cluster.isJoinedNode()) {
+            return "(node of another cluster)";
+        }
+        var kubeconfig = cluster.layout().kubeconfig();
+        var server =
+                SERVER.matcher(Files.isReadable(kubeconfig) ? Files.readString(kubeconfig) : "");
+        return server.find() ? server.group(1) : "-";
+    }
+}

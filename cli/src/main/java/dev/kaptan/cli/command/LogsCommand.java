@@ -1,0 +1,82 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+
+import org.apache.commons.io.input.ReversedLinesFileReader;
+import org.apache.commons.io.input.Tailer;
+import org.apache.commons.io.input.TailerListenerAdapter;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/** Prints a cluster's log. */
+@Command(
+        name = "logs",
+        description = "Print the log of the cluster's services.",
+        footer = {"  kaptan logs", "  kaptan logs -f"})
+final class LogsCommand implements Callable<Integer> {
+
+    private static final int FOLLOW_FROM_LINES = 100;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Print the last 100 lines, then follow the log")
+    private boolean follow;
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Override
+    public Integer call() throws IOException {
+        var log = selector.cluster().layout().log();
+        if (!Files.exists(log)) {
+            throw new IllegalArgumentException("there is no log in " + log.getParent() + " yet");
+        }
+        if (follow) {
+            follow(log);
+        } else {
+            Files.copy(log, System.out);
+            System.out.flush();
+        }
+        return 0;
+    }
+
+    /** Follows the log across rotations until the reader of the output exits. */
+    private static void follow(Path log) throws IOException {
+        try (var lines =
+                ReversedLinesFileReader.builder()
+                        .setPath(log)
+                        .setCharset(StandardCharsets.UTF_8)
+                        .get()) {
+            lines.readLines(FOLLOW_FROM_LINES).reversed().forEach(System.out::println);
+        }
+        var listener =
+                new TailerListenerAdapter() {
+                    @Override
+                    public void handle(String line) {
+                        System.out.println(line);
+                        if (System.out.checkError()) {
+                            Thread.currentThread().interrupt();
+                        }
+                    }
+                };
+        try (var tailer =
+                Tailer.builder()
+                        .setPath(log)
+                        .setCharset(StandardCharsets.UTF_8)
+                        .setTailerListener(listener)
+                        .setTailFromEnd(true)
+                        .setDelayDuration(Duration.ofMillis(200))
+                        .setStartThread(false)
+                        .get()) {
+            tailer.run();
+        }
+    }
+}

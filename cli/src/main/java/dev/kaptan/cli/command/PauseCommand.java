@@ -1,0 +1,30 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.lifecycle.ClusterPause;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Suspends a cluster and its containers. */
+@Command(
+        name = "pause",
+        description = "Suspend a cluster and its containers, so that they use no CPU.",
+        footer = {"  kaptan pause", "  kaptan resume"})
+final class PauseCommand implements Callable<Integer> {
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        System.out.printf(
+                "Kaptan is %s: %s resumes it.%n",
+                new ClusterPause(cluster).pause() ? "paused" : "already paused",
+                cluster.command("resume"));
+        return 0;
+    }
+}

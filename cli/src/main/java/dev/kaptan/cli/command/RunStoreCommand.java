@@ -1,0 +1,73 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.config.ServiceCidrAllocator;
+import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/** Runs only the store of a stopped cluster, without any service that writes to it. */
+@Command(name = "run-store", hidden = true, modelTransformer = ConfigFlags.class)
+final class RunStoreCommand implements Callable<Integer> {
+
+    static final Set<ClusterSetting> SETTINGS =
+            Set.of(
+                    ClusterSetting.PORT,
+                    ClusterSetting.STATE_PORT,
+                    ClusterSetting.MEMORY,
+                    ClusterSetting.LOGGING_FORMAT);
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var config = ConfigFlags.resolve(spec, dataDirectory, SETTINGS);
+        ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot run the store on its own");
+        int members = new StoreMembersFile(dataDirectory).members();
+        var options =
+                new ClusterOptions(
+                        dataDirectory,
+                        config.number(ClusterSetting.PORT),
+                        config.number(ClusterSetting.STATE_PORT),
+                        members,
+                        1,
+                        new NodeEngine.Docker(""),
+                        ServiceCidrAllocator.of(dataDirectory).choose(null),
+                        null);
+        new ClusterProcess(options)
+                .runStore(store -> {
+                    new ConfigFile(dataDirectory).write(config);
+                    RunCommand.announce(
+                            options,
+                            store,
+                            new SupervisorClient.Ready(
+                                    "Only the store is running, at "
+                                            + store.uris().stream()
+                                                    .map(URI::toString)
+                                                    .collect(Collectors.joining(","))
+                                            + "\n",
+                                    false));
+                });
+        return 0;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The options of the commands that start a cluster's JVM. */
+final class StartOptions {
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Option(names = "--foreground", description = "Stay in the foreground until Ctrl-C")
+    private boolean foreground;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    ClusterHandle cluster() throws IOException {
+        return selector.cluster();
+    }
+
+    boolean isForeground() {
+        return foreground;
+    }
+
+    Map<ClusterSetting, String> settings() {
+        return ConfigFlags.specifiedFlags(spec);
+    }
+
+    /** Returns the flags for the cluster's JVM, which validates and saves them. */
+    List<String> flags() throws IOException {
+        var flags = new ArrayList<String>();
+        settings().forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
+        var name = cluster().name();
+        if (name != null && !name.equals(Installation.DEFAULT_CLUSTER)) {
+            flags.add("--name=" + name);
+        }
+        return flags;
+    }
+
+    /**
+     * Starts the cluster's JVM and returns the exit code of the command.
+     *
+     * @param nextSteps returns the text that follows a start in the background
+     */
+    int start(ClusterRole role, Function<SupervisorClient.Ready, String> nextSteps)
+            throws IOException, InterruptedException {
+        var launcher = new ClusterLauncher(cluster(), System.out);
+        if (foreground) {
+            return launcher.runInForeground(role, flags());
+        }
+        System.out.println(nextSteps.apply(launcher.start(role, flags())));
+        return 0;
+    }
+}

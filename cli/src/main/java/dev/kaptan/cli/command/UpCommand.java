@@ -1,0 +1,116 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterState;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Starts a cluster in the background and waits until it is ready. */
+@Command(
+        name = "up",
+        description = {
+            "Create or start a cluster and wait until it is ready.",
+            "The options are saved in config.yaml in the data directory, and later starts use them."
+                    + " The value none resets an option. A supervisor restarts the cluster if it"
+                    + " crashes or stops responding."
+        },
+        footer = {
+            "  kaptan up",
+            "  kaptan up --engine simulated --nodes 3",
+            "  kaptan up --name staging --manifests ./deploy"
+        },
+        modelTransformer = ConfigFlags.class)
+final class UpCommand implements Callable<Integer> {
+
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = options.cluster();
+        if (cluster.isJoinedNode()) {
+            throw new IllegalArgumentException(
+                    "this host is a node of another cluster: %s starts it, and %s leaves that cluster"
+                            .formatted(cluster.command("join"), cluster.command("reset")));
+        }
+        var state = new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        if (state.isStopped()) {
+            return options.start(ClusterRole.CLUSTER, ready -> nextSteps(cluster, ready));
+        }
+        reportRunning(cluster, state);
+        return 0;
+    }
+
+    private void reportRunning(ClusterHandle cluster, ClusterState state)
+            throws IOException, InterruptedException {
+        if (state.role() == ClusterRole.STORE) {
+            throw new IllegalArgumentException(
+                    "only the store is running on %s (%s): %s stops it"
+                            .formatted(
+                                    cluster.directory(),
+                                    state.describeProcess(),
+                                    cluster.command("down")));
+        }
+        var settings = options.settings();
+        if (settings.containsKey(ClusterSetting.MANIFESTS)
+                || settings.containsKey(ClusterSetting.POD_NETWORK)) {
+            throw new IllegalArgumentException(
+                    "Kaptan is already running, and reads --manifests and --pod-network only when it starts: run %s first"
+                            .formatted(cluster.command("down")));
+        }
+        switch (state.phase()) {
+            case PAUSED -> ResumeCommand.resume(cluster);
+            case STARTING, RESTARTING -> new ClusterLauncher(cluster, System.out).awaitReady();
+            case RUNNING, STOPPED ->
+                    System.out.printf(
+                            "Kaptan is already running (%s). KUBECONFIG=%s; open the web UI with:"
+                                    + " %s; stop it with: %s%n",
+                            state.describeProcess(),
+                            cluster.layout().kubeconfig(),
+                            cluster.command("ui"),
+                            cluster.command("down"));
+        }
+        if (!settings.isEmpty()) {
+            System.out.println(
+                    "It keeps the options in "
+                            + cluster.layout().config()
+                            + ": to change them, stop it first.");
+        }
+    }
+
+    private static String nextSteps(ClusterHandle cluster, SupervisorClient.Ready ready) {
+        return """
+
+          eval "$(%s)"      # sets KUBECONFIG
+          kubectl create deployment hello --image=kaptan.dev/hello:1 --replicas=3
+          kubectl get pods -o wide
+          %s
+
+        Stop it with %s, or delete it with %s.\
+        """
+                .formatted(
+                        cluster.command("env"),
+                        browserHint(cluster, ready),
+                        cluster.command("down"),
+                        cluster.command("reset"));
+    }
+
+    private static String browserHint(ClusterHandle cluster, SupervisorClient.Ready ready) {
+        if (cluster.isSimulated()) {
+            return "# simulated Pods serve no traffic";
+        }
+        return ready.servicesWork()
+                ? "kubectl expose deployment hello --port 80 --type LoadBalancer  # kubectl get"
+                        + " service: its EXTERNAL-IP opens in a browser"
+                : "kubectl port-forward deployment/hello 8080:80                  #"
+                        + " http://localhost:8080 opens in a browser";
+    }
+}

@@ -1,0 +1,126 @@
+package dev.kaptan.cli.install;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The JVM's cache of loaded and linked classes (JEP 483, JEP 514), which halves a cluster's startup
+ * time. All clusters of one installation share it, and they work without it.
+ */
+public record AotCache(Installation installation) {
+
+    /** The exit codes of a JVM after SIGINT and SIGTERM. */
+    private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
+
+    private Path file() {
+        return installation.cacheDirectory().resolve("kaptan.aot");
+    }
+
+    /** Marks a failed attempt, so that a slow host does not repeat it at every start. */
+    private Path failureMarker() {
+        return installation.cacheDirectory().resolve("no-aot");
+    }
+
+    /** Returns the JVM options that use the cache; none if there is no current one. */
+    public List<String> jvmOptions() throws IOException {
+        return isCurrent(file())
+                ? List.of("-XX:AOTCache=" + file(), "-Xlog:aot=off", "-Xlog:cds=off")
+                : List.of();
+    }
+
+    /** Whether this build has yet to create its cache. {@code KAPTAN_NO_AOT} disables that. */
+    public boolean isMissing() throws IOException {
+        return System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
+                && !isCurrent(file())
+                && !isCurrent(failureMarker());
+    }
+
+    /** Uses the directory's time too: unpacking a release keeps the old times of its files. */
+    private boolean isCurrent(Path file) throws IOException {
+        long written = file.toFile().lastModified();
+        return written > 0
+                && Stream.concat(
+                                Stream.of(installation.lib(), ClusterJvm.java()),
+                                DataDirectoryLayout.children(installation.lib()).stream()
+                                        .map(installation.lib()::resolve))
+                        .allMatch(input -> input.toFile().lastModified() <= written);
+    }
+
+    /** Creates the cache if it is missing. Concurrent callers wait for the first one. */
+    public void create(Consumer<String> progress) throws IOException, InterruptedException {
+        if (!isMissing()) {
+            return;
+        }
+        var directory = Files.createDirectories(installation.cacheDirectory());
+        try (var lock =
+                FileChannel.open(
+                        directory.resolve("aot.lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                progress.accept("Waiting for another start of this build");
+                lock.lock();
+            }
+            if (isMissing()) {
+                progress.accept("Preparing a fast start (once per build)");
+                train(directory, progress);
+            }
+        }
+    }
+
+    /** Runs a throwaway cluster. The rename keeps a partial file from being used. */
+    private void train(Path directory, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var partial = directory.resolve("kaptan.new.aot");
+        var log = directory.resolve("train.log");
+        Files.deleteIfExists(partial);
+        var command =
+                new ArrayList<>(new ClusterJvm(installation).command(trainingOptions(partial)));
+        command.add("train");
+        int code =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .waitFor();
+        if (code == 0 && Files.exists(partial)) {
+            Files.move(partial, file(), StandardCopyOption.REPLACE_EXISTING);
+            return;
+        }
+        Files.deleteIfExists(partial);
+        if (!INTERRUPTED.contains(code)) {
+            Files.writeString(failureMarker(), "");
+            progress.accept(
+                    "  The cache was not created (see "
+                            + log
+                            + "): starts are slower until the next build");
+        }
+    }
+
+    /**
+     * At startup, the JVM compiles each method to the tier that it reached in training. Tier 2
+     * halves that work and still counts calls, so hot code reaches C2 later. AES-GCM needs C2
+     * immediately.
+     */
+    private static List<String> trainingOptions(Path output) {
+        return List.of(
+                "-Xmx512m",
+                "-XX:TieredStopAtLevel=2",
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*",
+                "-XX:AOTCacheOutput=" + output,
+                "-Xlog:aot=off",
+                "-Xlog:cds=off");
+    }
+}

@@ -1,0 +1,99 @@
+package dev.kaptan.cli.install;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.UserDirectories;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * An unpacked archive or a built checkout, as its start script describes it in system properties.
+ *
+ * @param home holds {@code bin} and {@code lib}; it may be read-only
+ * @param checkout the source tree, or null for an archive
+ */
+public record Installation(Path home, @Nullable Path checkout) {
+
+    /** The name of the cluster that commands use without {@code --name}. */
+    public static final String DEFAULT_CLUSTER = "default";
+
+    private static final String CHECKOUT_PREFIX = ".kaptan-";
+
+    public static Installation current() {
+        var checkout = System.getProperty("kaptan.checkout", "");
+        return new Installation(
+                Path.of(System.getProperty("kaptan.home", "")).toAbsolutePath(),
+                checkout.isEmpty() ? null : Path.of(checkout));
+    }
+
+    public Path lib() {
+        return home.resolve("lib");
+    }
+
+    /** Returns the script that starts the CLI. */
+    public Path script() {
+        return checkout == null ? home.resolve("bin/kaptan") : checkout.resolve("kaptan");
+    }
+
+    /** Returns the command as users type it. */
+    public String command() {
+        return checkout == null ? "kaptan" : "./kaptan";
+    }
+
+    /** Returns the directory that holds the data directories of named clusters. */
+    public Path clusters() {
+        return checkout == null ? UserDirectories.data().resolve("kaptan") : checkout;
+    }
+
+    /**
+     * Returns the data directory of a named cluster.
+     *
+     * @throws IllegalArgumentException if the name is invalid
+     */
+    public Path dataDirectory(String name) {
+        if (!isValidName(name)) {
+            throw new IllegalArgumentException(
+                    "invalid cluster name '"
+                            + name
+                            + "': use up to 32 lowercase letters, digits and '-'");
+        }
+        if (checkout == null) {
+            return clusters().resolve(name);
+        }
+        return checkout.resolve(
+                name.equals(DEFAULT_CLUSTER) ? ".kaptan" : CHECKOUT_PREFIX.concat(name));
+    }
+
+    private static boolean isValidName(String name) {
+        return name.matches("[a-z0-9][a-z0-9-]{0,31}");
+    }
+
+    /** Returns the name of the cluster in a data directory, or null if it has none. */
+    public @Nullable String nameOf(Path dataDirectory) {
+        var file = String.valueOf(dataDirectory.getFileName());
+        var name = file.equals(".kaptan") ? DEFAULT_CLUSTER : file.replace(CHECKOUT_PREFIX, "");
+        return isValidName(name) && dataDirectory(name).equals(dataDirectory) ? name : null;
+    }
+
+    /** Returns the existing data directories of named clusters. */
+    public List<Path> dataDirectories() throws IOException {
+        return DataDirectoryLayout.children(clusters()).stream()
+                .map(clusters()::resolve)
+                .filter(directory -> nameOf(directory) != null)
+                .toList();
+    }
+
+    /** Returns a writable directory for files that belong to this build. It may not exist yet. */
+    Path cacheDirectory() {
+        return checkout != null && Files.isWritable(home)
+                ? home
+                : UserDirectories.cache()
+                        .resolve("kaptan")
+                        .resolve(HexFormat.of().toHexDigits(home.hashCode()));
+    }
+}

@@ -1,0 +1,182 @@
+package dev.kaptan.cli.lifecycle;
+
+import dev.kaptan.cli.control.ControlSocket;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.platform.BootService;
+import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.platform.Shell;
+import dev.kaptan.cli.supervisor.PauseMarker;
+import dev.kaptan.cli.supervisor.RestartHistory;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A cluster as the command line selects it. It may be stopped, or not exist at all. */
+public record ClusterHandle(Installation installation, Path directory) {
+
+    public DataDirectoryLayout layout() {
+        return new DataDirectoryLayout(directory);
+    }
+
+    /** Returns the cluster's name, or null if only its data directory identifies it. */
+    public @Nullable String name() {
+        return installation.nameOf(directory);
+    }
+
+    /** Returns the command line that runs a command on this cluster, for messages. */
+    public String command(String command) {
+        var name = name();
+        var selector =
+                name == null
+                        ? " --data-dir " + Shell.quote(directory.toString())
+                        : name.equals(Installation.DEFAULT_CLUSTER) ? "" : " --name " + name;
+        return installation.command() + " " + command + selector;
+    }
+
+    /** Whether a cluster was created here, or this host joined one. */
+    public boolean exists() {
+        return Files.exists(layout().pki()) || isJoinedNode();
+    }
+
+    /** Whether this host is only a node of another cluster. */
+    public boolean isJoinedNode() {
+        return Files.exists(layout().membership());
+    }
+
+    /** Whether this host is one of several control plane nodes. */
+    public boolean hasSharedControlPlane() {
+        return Files.exists(layout().controlPlane());
+    }
+
+    public boolean isSimulated() {
+        return Files.exists(layout().simulated());
+    }
+
+    public ClusterState state() {
+        var supervisor = new SupervisorClient(layout()).status();
+        var process = new ClusterProcesses(layout()).cluster();
+        return new ClusterState(
+                phase(supervisor, process),
+                process,
+                process == null ? ClusterRole.CLUSTER : ClusterProcesses.roleOf(process),
+                supervisor == null ? RestartHistory.NONE : supervisor.restarts());
+    }
+
+    /** A cluster keeps running if its supervisor is killed. */
+    private ClusterState.Phase phase(
+            SupervisorClient.@Nullable Status supervisor, @Nullable ProcessHandle process) {
+        if (supervisor != null && (!supervisor.ready() || process == null)) {
+            return supervisor.ready() || supervisor.restarts().count() > 0
+                    ? ClusterState.Phase.RESTARTING
+                    : ClusterState.Phase.STARTING;
+        }
+        if (process == null) {
+            return ClusterState.Phase.STOPPED;
+        }
+        return new PauseMarker(layout()).isPaused(process)
+                ? ClusterState.Phase.PAUSED
+                : ClusterState.Phase.RUNNING;
+    }
+
+    /**
+     * Checks that a file of the cluster exists, and returns it.
+     *
+     * @throws IllegalArgumentException if there is no cluster, or it belongs to another user
+     */
+    public Path require(Path file) throws IOException {
+        if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
+            throw new IllegalArgumentException(
+                    "the cluster in %s belongs to %s: run this as that user"
+                            .formatted(directory, Files.getOwner(directory).getName()));
+        }
+        if (!Files.exists(file)) {
+            throw new IllegalArgumentException(
+                    "there is no cluster in %s: %s creates one"
+                            .formatted(directory, command("up")));
+        }
+        return file;
+    }
+
+    /**
+     * Checks that the cluster is not paused, because a request to it would hang.
+     *
+     * @throws IllegalArgumentException if it is
+     */
+    public void requireNotPaused() {
+        // The marker is checked first to keep this fast for kubectl.
+        if (new PauseMarker(layout()).exists() && state().phase() == ClusterState.Phase.PAUSED) {
+            throw new IllegalArgumentException(
+                    "Kaptan is paused: " + command("resume") + " resumes it");
+        }
+    }
+
+    /**
+     * Returns the state of a cluster that can respond to requests.
+     *
+     * @throws IllegalArgumentException if the cluster is stopped, starting or paused
+     */
+    public ClusterState requireRunning() {
+        requireNotPaused();
+        var state = state();
+        if (state.isStopped()) {
+            throw notRunning();
+        }
+        if (state.phase() != ClusterState.Phase.RUNNING) {
+            throw new IllegalArgumentException(
+                    "Kaptan is still starting: " + command("up") + " waits for it");
+        }
+        return state;
+    }
+
+    /**
+     * Checks that no process of the cluster runs.
+     *
+     * @throws IllegalArgumentException if one does
+     */
+    public void requireStopped() {
+        if (!state().isStopped()) {
+            throw new IllegalArgumentException(
+                    "Kaptan is running on %s: %s stops it".formatted(directory, command("down")));
+        }
+    }
+
+    IllegalArgumentException notRunning() {
+        return new IllegalArgumentException(
+                "Kaptan is not running: " + command("up") + " starts it");
+    }
+
+    /**
+     * Sends a request to the running cluster and returns its message for the user.
+     *
+     * @throws IllegalArgumentException if the cluster rejects the request
+     */
+    public String request(String... request) throws IOException {
+        try {
+            return new ControlSocket(layout().clusterSocket()).call(request).getFirst();
+        } catch (EOFException e) {
+            throw new IOException("Kaptan stopped before it responded: see " + layout().log(), e);
+        } catch (SocketException e) {
+            throw new IOException(
+                    "the running cluster has no control socket: restart it with %s and %s"
+                            .formatted(command("down"), command("up")),
+                    e);
+        }
+    }
+
+    /** Returns the service that starts this cluster at boot. */
+    public BootService bootService() {
+        var name = name();
+        var suffix =
+                name == null
+                        ? directory.toString().replaceAll("[^A-Za-z0-9_.-]", "-")
+                        : name.equals(Installation.DEFAULT_CLUSTER) ? "" : "-" + name;
+        return Platform.current().bootService("kaptan" + suffix, directory);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.kaptan.cli.lifecycle;
+
+import dev.kaptan.cli.install.AotCache;
+import dev.kaptan.cli.install.ClusterJvm;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.cli.supervisor.SupervisorMain;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts a cluster's JVM under a supervisor and waits until it is ready. */
+public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
+
+    /** The prefix of the lines in which the CLI reports errors. */
+    private static final String ERROR = "kaptan: ";
+
+    /**
+     * Returns the cluster's state after stopping a supervisor whose cluster has crashed, so that
+     * the user gets no backoff and sees the error.
+     */
+    public ClusterState stateBeforeStart() throws IOException, InterruptedException {
+        if (cluster.state().phase() == ClusterState.Phase.RESTARTING) {
+            new ClusterStopper(cluster).stop(this::step);
+        }
+        return cluster.state();
+    }
+
+    /**
+     * Runs the cluster on this terminal until it is interrupted.
+     *
+     * @return the exit code of the cluster's JVM
+     */
+    public int runInForeground(ClusterRole role, List<String> flags)
+            throws IOException, InterruptedException {
+        prepare(role);
+        return new SupervisorMain(cluster.directory(), role.command(), flags, jvm(List.of()), true)
+                .run();
+    }
+
+    /**
+     * Starts the cluster in the background, printing its progress and its ready message.
+     *
+     * @throws IllegalArgumentException if it does not start, or cannot apply all of its options
+     */
+    public SupervisorClient.Ready start(ClusterRole role, List<String> flags)
+            throws IOException, InterruptedException {
+        prepare(role);
+        var installation = cluster.installation();
+        var command = new ArrayList<>(new ClusterJvm(installation).supervisorCommand());
+        command.addAll(List.of(cluster.directory().toString(), role.command()));
+        command.addAll(flags);
+        command.add("--");
+        command.addAll(
+                jvm(
+                        List.of(
+                                "-Dlogback.configurationFile=logback-file.xml",
+                                "-Dkaptan.log=" + cluster.layout().log())));
+        var supervisor = new ProcessBuilder(command).redirectErrorStream(true).start();
+        supervisor.getOutputStream().close();
+        // The supervisor closes its output once it listens on its socket.
+        var output = new String(supervisor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (!output.contains(SupervisorMain.LISTENING)) {
+            throw failure(output, output.strip());
+        }
+        var ready = awaitReady();
+        if (role == ClusterRole.CLUSTER && new AotCache(installation).isMissing()) {
+            new ProcessBuilder(installation.script().toString(), "create-cache")
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        }
+        return ready;
+    }
+
+    /**
+     * A checkout has just been built and creates its cache now. An archive creates it in the
+     * background after the first start, which is faster without waiting for it.
+     */
+    private void prepare(ClusterRole role) throws IOException, InterruptedException {
+        new ClusterPause(cluster).resumeIfPaused();
+        if (role == ClusterRole.CLUSTER && cluster.installation().checkout() != null) {
+            new AotCache(cluster.installation()).create(out::println);
+        }
+    }
+
+    private List<String> jvm(List<String> options) throws IOException {
+        var all = new ArrayList<>(options);
+        all.addAll(new AotCache(cluster.installation()).jvmOptions());
+        return new ClusterJvm(cluster.installation()).command(all);
+    }
+
+    /** Waits for a cluster that is starting; see {@link #start}. */
+    public SupervisorClient.Ready awaitReady() throws IOException {
+        var interrupted =
+                new Thread(() ->
+                        System.err.println(
+                                ERROR
+                                        + "interrupted; the cluster keeps starting, and "
+                                        + cluster.command("down")
+                                        + " stops it"));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        var ready = new SupervisorClient(cluster.layout()).awaitReady(this::step);
+        Runtime.getRuntime().removeShutdownHook(interrupted);
+        if (ready == null) {
+            throw failure(
+                    output(),
+                    "see %s and %s".formatted(cluster.layout().output(), cluster.layout().log()));
+        }
+        ready.message().lines().filter(line -> !line.startsWith(ERROR)).forEach(out::println);
+        if (firstError(ready.message()).isPresent()) {
+            throw failure(ready.message(), "");
+        }
+        return ready;
+    }
+
+    /** Returns the error of the last start, if it failed. */
+    public Optional<String> lastFailure() throws IOException {
+        return firstError(output());
+    }
+
+    private String output() throws IOException {
+        var file = cluster.layout().output();
+        return Files.isReadable(file)
+                ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    private static Optional<String> firstError(String output) {
+        return output.lines()
+                .filter(line -> line.startsWith(ERROR))
+                .map(line -> line.substring(ERROR.length()))
+                .findFirst();
+    }
+
+    private static IllegalArgumentException failure(String output, String hint) {
+        return new IllegalArgumentException(
+                firstError(output).orElse("the cluster did not start: " + hint));
+    }
+
+    private void step(String step) {
+        out.println("  " + step);
+    }
+}

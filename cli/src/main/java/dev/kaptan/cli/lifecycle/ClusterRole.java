@@ -1,0 +1,22 @@
+package dev.kaptan.cli.lifecycle;
+
+/** What a cluster's JVM runs. */
+public enum ClusterRole {
+    /** The control plane and the nodes of this host. */
+    CLUSTER("run"),
+    /** Only the node agent of a host that joined another cluster. */
+    NODE("node"),
+    /** Only the store. */
+    STORE("run-store");
+
+    private final String command;
+
+    ClusterRole(String command) {
+        this.command = command;
+    }
+
+    /** Returns the hidden CLI command that runs this role. */
+    String command() {
+        return command;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.kaptan.cli.platform;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The service of the operating system that starts one cluster at boot. */
+public interface BootService {
+
+    /**
+     * What the service runs.
+     *
+     * @param pidFile holds the pid of the process that {@code start} leaves running
+     * @param environmentFile where the service keeps {@code environment}, which may hold passwords
+     */
+    record Definition(
+            List<String> start,
+            List<String> stop,
+            Path pidFile,
+            Path environmentFile,
+            Map<String, String> environment) {}
+
+    /** For operating systems whose service manager Kaptan does not support. */
+    BootService UNSUPPORTED =
+            new BootService() {
+                @Override
+                public @Nullable Path installedAt() {
+                    return null;
+                }
+
+                @Override
+                public List<String> install(Definition definition) {
+                    throw unsupported(definition);
+                }
+
+                @Override
+                public void uninstall() {}
+
+                @Override
+                public void expectExit() {}
+            };
+
+    /** Returns the file that defines the service, or null if it is not installed. */
+    @Nullable Path installedAt() throws IOException;
+
+    /**
+     * Installs and enables the service, without starting it.
+     *
+     * @return warnings for the user
+     * @throws IllegalArgumentException if the host has no supported service manager
+     */
+    List<String> install(Definition definition) throws IOException, InterruptedException;
+
+    /** Removes the service if it is installed. */
+    void uninstall() throws IOException, InterruptedException;
+
+    /**
+     * Announces that the cluster is about to be killed, so that the service does not restart it.
+     */
+    void expectExit() throws IOException, InterruptedException;
+
+    /** Returns the error for a host without a supported service manager. */
+    static IllegalArgumentException unsupported(Definition definition) {
+        return new IllegalArgumentException(
+                "this host does not run systemd: configure its service manager to run: "
+                        + definition.start().stream()
+                                .map(Shell::quote)
+                                .collect(Collectors.joining(" ")));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.kaptan.cli.platform;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Linux, with systemd as the service manager. */
+final class LinuxPlatform extends PosixPlatform {
+
+    private static final int SIGSTOP = 19;
+    private static final int SIGCONT = 18;
+    private static final long MIN_FREE_MIB = 700;
+    private static final long MIN_INOTIFY_INSTANCES = 512;
+    private static final long MIN_INOTIFY_WATCHES = 65_536;
+    private static final Pattern FORWARD_DROP =
+            Pattern.compile("(?m)^-P FORWARD DROP|hook forward.*policy drop");
+
+    private final Path proc;
+
+    /**
+     * @param proc where procfs is mounted
+     */
+    LinuxPlatform(Path proc) {
+        super(SIGSTOP, SIGCONT);
+        this.proc = proc;
+    }
+
+    @Override
+    public boolean isContainerHost() {
+        return true;
+    }
+
+    @Override
+    public BootService bootService(String name, Path dataDirectory) {
+        return SystemdService.of(name, dataDirectory, isRoot());
+    }
+
+    @Override
+    public void checkHost(
+            Diagnosis diagnosis, boolean simulated, boolean hasPods, Path networkTools)
+            throws IOException, InterruptedException {
+        checkMemory(diagnosis);
+        checkInotify(diagnosis);
+        checkResolver(diagnosis);
+        if (simulated) {
+            return;
+        }
+        // Container engines enable forwarding for their first container.
+        if (hasPods && sysctl("net/ipv4/ip_forward") == 0) {
+            diagnosis.problem(
+                    "IP forwarding is disabled, so Pods have no network: sudo sysctl"
+                            + " net.ipv4.ip_forward=1");
+        }
+        if (isRoot()) {
+            checkNft(diagnosis, networkTools);
+            checkFirewall(diagnosis);
+        }
+        var controllers = Path.of("/sys/fs/cgroup/cgroup.controllers");
+        if (Files.exists(controllers) && !read(controllers).contains("memory")) {
+            diagnosis.problem(
+                    "the memory cgroup controller is disabled: add cgroup_enable=memory to the"
+                            + " kernel command line and reboot");
+        }
+    }
+
+    private void checkMemory(Diagnosis diagnosis) throws IOException {
+        var available =
+                Pattern.compile("MemAvailable:\\s*(\\d+)").matcher(read(proc.resolve("meminfo")));
+        if (available.find()) {
+            long mib = Long.parseLong(available.group(1)) / 1024;
+            if (mib < MIN_FREE_MIB) {
+                diagnosis.problem(
+                        "only %d MiB of memory are free and a cluster needs %d: stop other programs"
+                                .formatted(mib, MIN_FREE_MIB));
+            } else {
+                diagnosis.ok(mib + " MiB of memory are free");
+            }
+        }
+    }
+
+    private void checkInotify(Diagnosis diagnosis) throws IOException {
+        if (sysctl("fs/inotify/max_user_instances") < MIN_INOTIFY_INSTANCES
+                || sysctl("fs/inotify/max_user_watches") < MIN_INOTIFY_WATCHES) {
+            diagnosis.problem(
+                    "the inotify limits are low, so Pods may fail with \"too many open files\":"
+                            + " sudo sysctl fs.inotify.max_user_instances=8192"
+                            + " fs.inotify.max_user_watches=524288");
+        } else {
+            diagnosis.ok("inotify limits");
+        }
+    }
+
+    private static void checkResolver(Diagnosis diagnosis) throws IOException {
+        if (read(Path.of("/etc/resolv.conf"))
+                .lines()
+                .anyMatch(line -> line.startsWith("nameserver"))) {
+            diagnosis.ok("DNS servers in /etc/resolv.conf");
+        } else {
+            diagnosis.problem(
+                    "/etc/resolv.conf lists no DNS server, so images cannot be pulled: add one");
+        }
+    }
+
+    private static void checkNft(Diagnosis diagnosis, Path networkTools) throws IOException {
+        var failure = read(networkTools.resolve("failure")).strip();
+        if (Programs.isInstalled("nft") || Files.isExecutable(networkTools.resolve("bin/nft"))) {
+            diagnosis.ok("nft");
+        } else if (failure.isEmpty() && Programs.isInstalled("apt-get")) {
+            diagnosis.ok("no nft: Kaptan downloads it");
+        } else {
+            diagnosis.problem(
+                    "nft is missing, so Services do not work: "
+                            + (failure.isEmpty() ? "install nftables" : failure));
+        }
+    }
+
+    private static void checkFirewall(Diagnosis diagnosis) throws InterruptedException {
+        var rules =
+                Programs.run(List.of("iptables", "-S", "FORWARD")).output()
+                        + Programs.run(List.of("nft", "list", "ruleset")).output();
+        var lowerCase = rules.toLowerCase(Locale.ROOT);
+        if (FORWARD_DROP.matcher(rules).find()
+                && !lowerCase.contains("docker")
+                && !lowerCase.contains("kaptan")) {
+            diagnosis.problem(
+                    "a firewall drops forwarded packets, so Pods have no network: allow traffic"
+                            + " from and to 10.244.0.0/16");
+        }
+    }
+
+    /** A setting that the kernel does not expose sets no limit. */
+    private long sysctl(String name) throws IOException {
+        var value = read(proc.resolve("sys").resolve(name)).strip();
+        return value.isEmpty() ? Long.MAX_VALUE : Long.parseLong(value);
+    }
+
+    /** Reads by line: sysctl files report no size, and return nothing after their first read. */
+    private static String read(Path file) throws IOException {
+        return Files.isReadable(file)
+                ? String.join("\n", Files.readAllLines(file, StandardCharsets.ISO_8859_1))
+                : "";
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kaptan.cli.platform;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The operations of the CLI that depend on the operating system. */
+public interface Platform {
+
+    /** Returns the platform that this process runs on. */
+    static Platform current() {
+        return "Linux".equals(System.getProperty("os.name"))
+                ? new LinuxPlatform(Path.of("/proc"))
+                : new BsdPlatform();
+    }
+
+    /** Whether containers and packet rules can run on this host's own kernel. */
+    boolean isContainerHost();
+
+    /** Whether this process runs as the superuser. */
+    default boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    /** Detaches this process from its terminal, so that neither Ctrl-C nor a hangup reaches it. */
+    void detach();
+
+    /** Gives the threads and processes that this thread starts the lowest CPU priority. */
+    void lowerPriority();
+
+    /** Restores a setting of the process when closed. */
+    interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Makes the files that this process creates private to their owner, until the scope closes. */
+    Scope createPrivateFiles();
+
+    /**
+     * Replaces this process with a command, whose first element is an absolute path.
+     *
+     * @throws IOException if the command cannot be executed; the method never returns otherwise
+     */
+    void replaceProcess(List<String> command) throws IOException;
+
+    /**
+     * Suspends or resumes all threads of a process.
+     *
+     * @throws IOException if the process has exited or belongs to another user
+     */
+    void setSuspended(ProcessHandle process, boolean suspended) throws IOException;
+
+    /** Returns the service that starts the cluster in a data directory at boot. */
+    BootService bootService(String name, Path dataDirectory);
+
+    /** Checks the kernel settings and the memory that a cluster needs. */
+    void checkHost(Diagnosis diagnosis, boolean simulated, boolean hasPods, Path networkTools)
+            throws IOException, InterruptedException;
+}

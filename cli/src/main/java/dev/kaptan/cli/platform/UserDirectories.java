@@ -1,0 +1,37 @@
+package dev.kaptan.cli.platform;
+
+import java.nio.file.Path;
+
+/**
+ * The user's directories, by the <a
+ * href="https://specifications.freedesktop.org/basedir/latest/">XDG Base Directory
+ * Specification</a>.
+ */
+public final class UserDirectories {
+
+    private UserDirectories() {}
+
+    /** Returns {@code $HOME}, which kubectl also prefers to the user database. */
+    public static Path home() {
+        var home = System.getenv().getOrDefault("HOME", "");
+        return Path.of(home.isEmpty() ? System.getProperty("user.home") : home);
+    }
+
+    public static Path data() {
+        return of("XDG_DATA_HOME", ".local/share");
+    }
+
+    public static Path cache() {
+        return of("XDG_CACHE_HOME", ".cache");
+    }
+
+    static Path config() {
+        return of("XDG_CONFIG_HOME", ".config");
+    }
+
+    /** The specification says to ignore relative paths. */
+    private static Path of(String variable, String fallback) {
+        var path = Path.of(System.getenv().getOrDefault(variable, ""));
+        return path.isAbsolute() ? path : home().resolve(fallback);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.kaptan.cli.supervisor;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+
+/**
+ * The file that records a pause. It outlives a crash, so that the next start unpauses the
+ * containers.
+ */
+public record PauseMarker(DataDirectoryLayout layout) {
+
+    public boolean exists() {
+        return Files.exists(layout.paused());
+    }
+
+    /** Whether this process is the one that was paused. Earlier builds left the file empty. */
+    public boolean isPaused(ProcessHandle process) {
+        try {
+            var pid = Files.readString(layout.paused());
+            return pid.isEmpty() || pid.equals(Long.toString(process.pid()));
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    public void write(ProcessHandle process) throws IOException {
+        Files.writeString(layout.paused(), Long.toString(process.pid()));
+    }
+
+    public void delete() throws IOException {
+        Files.deleteIfExists(layout.paused());
+    }
+}

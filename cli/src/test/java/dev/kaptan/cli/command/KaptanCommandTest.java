@@ -1,0 +1,160 @@
+package dev.kaptan.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+class KaptanCommandTest {
+
+    private static final Path REFERENCE = Path.of("../docs/reference/cli.md");
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    private int run(String line) {
+        var arguments = line.split(" ");
+        return KaptanCommand.parserFor(List.of(arguments))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .execute(arguments);
+    }
+
+    private static Stream<CommandSpec> visible(CommandLine parent) {
+        return parent.getSubcommands().values().stream()
+                .filter(child -> !child.getCommandSpec().usageMessage().hidden())
+                .flatMap(child -> Stream.concat(Stream.of(child.getCommandSpec()), visible(child)));
+    }
+
+    private static Stream<ArgSpec> arguments(CommandSpec command) {
+        return Stream.<ArgSpec>concat(
+                        command.positionalParameters().stream(),
+                        command.options().stream().filter(option -> !option.usageHelp()))
+                .filter(argument -> !argument.hidden());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    stauts | unknown command 'stauts'; did you mean 'status'?
+                    help snapshto | unknown command 'snapshto'; did you mean 'snapshot'?
+                    token craete | unknown command 'craete'; did you mean 'create'?
+                    frobnicate | unknown command 'frobnicate'; see kaptan --help
+                    up --node=3 | unknown option '--node'; did you mean '--nodes'?
+                    up --egnine docker | unknown option '--egnine'; did you mean '--engine'?
+                    up now | unknown argument 'now'; see kaptan up --help
+                    down --pod-network vxlan | unknown option '--pod-network'; see kaptan down --help
+                    backup | missing required parameter: 'FILE'; see kaptan backup --help
+                    status --name a --data-dir b | --name and --data-dir are mutually exclusive
+                    """)
+    void reportsAnInvalidCommandLineInOneLine(String line, String message) {
+        assertThat(run(line)).isOne();
+        assertThat(err.toString().lines()).containsExactly("kaptan: " + message);
+    }
+
+    @Test
+    void helpOfACommandShowsOnlyThatCommandWithExamples() {
+        assertThat(run("down --help")).isZero();
+        assertThat(out.toString())
+                .startsWith("Usage: kaptan down")
+                .contains("Examples:", "--name")
+                .doesNotContain("--nodes", "snapshot");
+    }
+
+    @Test
+    void documentsEveryCommandAndArgument() {
+        assertThat(visible(KaptanCommand.parser()))
+                .allSatisfy(command -> {
+                    assertThat(command.usageMessage().footer())
+                            .as(command.qualifiedName())
+                            .isNotEmpty();
+                    assertThat(arguments(command))
+                            .allSatisfy(argument -> {
+                                assertThat(argument.description())
+                                        .as(argument.toString())
+                                        .isNotEmpty();
+                                assertThat(
+                                                argument.arity().max() == 0
+                                                        || !argument.paramLabel().startsWith("<"))
+                                        .as(argument.toString())
+                                        .isTrue();
+                            });
+                });
+    }
+
+    @Test
+    void everyExampleParses() {
+        var examples = Pattern.compile("kaptan ([^|&>)]*)");
+        visible(KaptanCommand.parser())
+                .flatMap(command -> Stream.of(command.usageMessage().footer()))
+                .flatMap(line ->
+                        examples.matcher(line).results().map(match -> match.group(1).strip()))
+                .filter(example -> !example.startsWith("kubectl"))
+                .map(example -> example.split(" "))
+                .forEach(words -> KaptanCommand.parserFor(List.of(words)).parseArgs(words));
+    }
+
+    @Test
+    void theReferenceMatchesTheCommands() throws IOException {
+        var page =
+                """
+                <!-- Generated by KaptanCommandTest; rewrite it with -Dkaptan.rewrite=golden. -->
+                # CLI reference
+
+                In a source checkout, type `./kaptan` instead of `kaptan`. `kaptan COMMAND --help` shows the same text.
+
+                """
+                        + visible(KaptanCommand.parser())
+                                .map(KaptanCommandTest::section)
+                                .collect(Collectors.joining("\n"));
+        if ("golden".equals(System.getProperty("kaptan.rewrite"))) {
+            Files.writeString(REFERENCE, page);
+        }
+        assertThat(REFERENCE).hasContent(page);
+    }
+
+    private static String section(CommandSpec command) {
+        var usage = command.usageMessage();
+        var rows = arguments(command).map(KaptanCommandTest::row).collect(Collectors.joining());
+        return "## %s\n\n%s\n\n```sh\n%s```\n%s"
+                .formatted(
+                        command.qualifiedName(),
+                        String.join(" ", usage.description()),
+                        (String.join("\n", usage.footer())).indent(-2),
+                        rows.isEmpty() ? "" : "\n| Argument | Description |\n|---|---|\n" + rows);
+    }
+
+    private static String row(ArgSpec argument) {
+        var name =
+                argument instanceof OptionSpec option
+                        ? String.join(", ", option.names())
+                                + (option.arity().max() == 0
+                                        ? ""
+                                        : option.arity().min() == 0
+                                                ? "[=" + option.paramLabel() + "]"
+                                                : " " + option.paramLabel())
+                        : argument.paramLabel();
+        return "| `%s` | %s |\n"
+                .formatted(name.replace("|", "\\|"), String.join(" ", argument.description()));
+    }
+}
