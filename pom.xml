@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.kaptan</groupId>
   <artifactId>kaptan</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Kaptan</name>
   <description>A Kubernetes-API-compatible control plane and node agent for the JVM</description>
@@ -52,6 +52,7 @@
     <module>junit/core</module>
     <module>junit/spring</module>
     <module>cli</module>
+    <module>cli/archive</module>
     <module>testing/store-robustness</module>
     <module>testing/benchmarks</module>
     <module>testing/architecture</module>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.kaptan</groupId>
     <artifactId>kaptan</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kaptan-e2e</artifactId>

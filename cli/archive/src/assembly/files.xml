@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
+  <fileSets>
+    <fileSet>
+      <directory>../src/main/dist</directory>
+      <outputDirectory/>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>../target/kaptan</directory>
+      <outputDirectory/>
+      <includes>
+        <include>lib/*.jar</include>
+        <include>postgresql/*.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
+  <files>
+    <file>
+      <source>../../README.md</source>
+    </file>
+    <file>
+      <source>../../CHANGELOG.md</source>
+    </file>
+    <file>
+      <source>../../LICENSE</source>
+    </file>
+  </files>
+</component>
