@@ -3,7 +3,7 @@ package dev.kaptan.cli;
 import dev.kaptan.cli.command.ErrorMessages;
 import dev.kaptan.cli.command.KaptanCommand;
 import dev.kaptan.cli.command.KubectlCommand;
-import dev.kaptan.service.AddressCache;
+import dev.kaptan.service.JvmDnsCache;
 
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class Main {
         if (!arguments.isEmpty() && arguments.getFirst().equals("kubectl")) {
             System.exit(kubectl(arguments.subList(1, arguments.size())));
         }
-        AddressCache.shorten();
+        JvmDnsCache.shortenTtl();
         System.exit(KaptanCommand.parserFor(arguments).execute(args));
     }
 

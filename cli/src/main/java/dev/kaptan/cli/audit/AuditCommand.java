@@ -3,7 +3,7 @@ package dev.kaptan.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedException;
+import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.ApiConnection;

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.check;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.api.engine.storage.encryption.EncryptionFile;
-import dev.kaptan.api.engine.storage.encryption.EncryptionKeys;
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.gateway.tls.SingleIdentity;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -111,7 +111,9 @@ public record ClusterProbes(
 
     private List<String> unencrypted() {
         Path file = new DataDirectoryLayout(directory).encryptionConfig();
-        return EncryptionFile.read(file).encrypts("secrets") ? List.of() : List.of(file.toString());
+        return ReloadingEncryptionConfig.read(file).encrypts("secrets")
+                ? List.of()
+                : List.of(file.toString());
     }
 
     private List<String> plainSecrets() {

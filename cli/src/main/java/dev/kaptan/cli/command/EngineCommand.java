@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.lifecycle.ClusterSelector;
-import dev.kaptan.runtime.embedded.EngineUpdates;
+import dev.kaptan.runtime.embedded.EngineUpdater;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +38,7 @@ public final class EngineCommand {
 
     /** Checks the host's package lists, and returns a notice if they have newer packages. */
     static Optional<String> pendingUpdate(Path dataDirectory) throws IOException {
-        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
+        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
         return updates.hasPackages() && updates.check()
                 ? Optional.of(notice(dataDirectory).strip()).filter(text -> !text.isEmpty())
                 : Optional.empty();
@@ -50,7 +50,7 @@ public final class EngineCommand {
             footer = "  kaptan engine check")
     void check() throws IOException {
         var dataDirectory = selector.cluster().directory();
-        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
+        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {
             System.out.println(NOTHING_FETCHED);
             return;
@@ -74,7 +74,7 @@ public final class EngineCommand {
             footer = "  kaptan engine update")
     void update() throws IOException, InterruptedException {
         var dataDirectory = selector.cluster().directory();
-        var updates = new EngineUpdates(EngineSelector.directory(dataDirectory));
+        var updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
         if (!updates.hasPackages()) {
             System.out.println(NOTHING_FETCHED);
             return;

@@ -77,7 +77,7 @@ public final class MigrateStateCommand implements Callable<Integer> {
     @Option(
             names = "--most-writes",
             paramLabel = "COUNT",
-            defaultValue = "" + Migration.USUAL_MOST_WRITES,
+            defaultValue = "" + StoreMigration.DEFAULT_MAX_WRITES,
             description = "Maximum number of writes used to raise the target's revision")
     private long maxWrites;
 

@@ -12,7 +12,7 @@ import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
-import dev.kaptan.runtime.RuntimeFailure;
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;

@@ -70,7 +70,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--bump-revision",
             paramLabel = "COUNT",
-            defaultValue = "" + RestoredMember.USUAL_LEAP,
+            defaultValue = "" + RestoredMember.DEFAULT_REVISION_BUMP,
             description = "Amount to add to the backup's revision")
     private long bump;
 

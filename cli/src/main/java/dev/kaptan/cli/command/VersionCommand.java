@@ -19,6 +19,6 @@ final class VersionCommand implements Runnable {
                 Objects.requireNonNullElse(
                         VersionCommand.class.getPackage().getImplementationVersion(),
                         "(unpackaged)");
-        System.out.println("Kaptan " + version + ", Kubernetes API " + Version.GIT_VERSION);
+        System.out.println("Kaptan " + version + ", Kubernetes API " + ServerVersion.GIT_VERSION);
     }
 }

@@ -45,8 +45,8 @@ public record NodeCleanup(Path dataDirectory, String node) {
 
     /** Unmounts first, because the mounts may expose host files. */
     public void deleteFiles() throws IOException {
-        Mounts.removeBelow(directory());
-        TreeRemoval.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
+        HostMounts.unmountBelow(directory());
+        SafeTreeRemover.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
     }
 
     private @Nullable ContainerRuntime connect(NodeEngine engine) {

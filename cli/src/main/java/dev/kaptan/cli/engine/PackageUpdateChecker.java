@@ -1,7 +1,7 @@
 package dev.kaptan.cli.engine;
 
 import dev.kaptan.cli.supervisor.StartupProgress;
-import dev.kaptan.runtime.embedded.EngineUpdates;
+import dev.kaptan.runtime.embedded.EngineUpdater;
 import dev.kaptan.runtime.embedded.NetworkTools;
 
 import org.slf4j.Logger;
