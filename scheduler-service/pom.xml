@@ -13,7 +13,7 @@
   <description>Queue, scheduling framework, plugins, binding</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -30,7 +30,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
     </dependency>
-    <!-- The API server that the tests bind, mark and delete Pods on. -->
+    <!-- Tests run against the real API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-engine</artifactId>

@@ -111,7 +111,7 @@ final class AutostartCommand implements Callable<Integer> {
                 new ArrayList<>(
                         cluster.bootService()
                                 .install(
-                                        new BootService.Definition(
+                                        new BootService.Spec(
                                                 command(cluster, start),
                                                 command(cluster, "down"),
                                                 layout.supervisorPid(),

@@ -17,7 +17,7 @@ public interface BootService {
      * @param pidFile holds the pid of the process that {@code start} leaves running
      * @param environmentFile where the service keeps {@code environment}, which may hold passwords
      */
-    record Definition(
+    record Spec(
             List<String> start,
             List<String> stop,
             Path pidFile,
@@ -33,8 +33,8 @@ public interface BootService {
                 }
 
                 @Override
-                public List<String> install(Definition definition) {
-                    throw unsupported(definition);
+                public List<String> install(Spec spec) {
+                    throw unsupported(spec);
                 }
 
                 @Override
@@ -53,7 +53,7 @@ public interface BootService {
      * @return warnings for the user
      * @throws IllegalArgumentException if the host has no supported service manager
      */
-    List<String> install(Definition definition) throws IOException, InterruptedException;
+    List<String> install(Spec spec) throws IOException, InterruptedException;
 
     /** Removes the service if it is installed. */
     void uninstall() throws IOException, InterruptedException;
@@ -64,11 +64,9 @@ public interface BootService {
     void expectExit() throws IOException, InterruptedException;
 
     /** Returns the error for a host without a supported service manager. */
-    static IllegalArgumentException unsupported(Definition definition) {
+    static IllegalArgumentException unsupported(Spec spec) {
         return new IllegalArgumentException(
                 "this host does not run systemd: configure its service manager to run: "
-                        + definition.start().stream()
-                                .map(Shell::quote)
-                                .collect(Collectors.joining(" ")));
+                        + spec.start().stream().map(Shell::quote).collect(Collectors.joining(" ")));
     }
 }

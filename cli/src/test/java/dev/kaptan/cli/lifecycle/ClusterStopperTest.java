@@ -97,7 +97,7 @@ class ClusterStopperTest {
                     }
 
                     @Override
-                    public List<String> install(Definition definition) {
+                    public List<String> install(Spec spec) {
                         return List.of();
                     }
 

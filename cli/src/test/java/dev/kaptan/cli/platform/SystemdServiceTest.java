@@ -20,7 +20,7 @@ class SystemdServiceTest {
         var unit = directory.resolve("kaptan.service");
         var service = new SystemdService(unit, directory, systemctl, true, true);
         service.install(
-                new BootService.Definition(
+                new BootService.Spec(
                         List.of("up"),
                         List.of("down"),
                         directory.resolve("pid"),

@@ -82,7 +82,7 @@ class DependencyRulesTest {
                 .that(resideInAPackage("dev.kaptan." + service + ".."))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(others))
-                .because("services meet on the wire, so that each can be swapped for its upstream")
+                .because("services use public protocols, so each can be replaced by its upstream")
                 .check(kaptan);
     }
 
@@ -97,7 +97,7 @@ class DependencyRulesTest {
                                 "dev.kaptan.runtime.."))
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.springframework.."))
-                .because("they must start inside somebody's test in a fraction of a second")
+                .because("they must start inside a user's test in a fraction of a second")
                 .check(kaptan);
     }
 
@@ -107,10 +107,10 @@ class DependencyRulesTest {
                 .that(resideInAnyPackage(LOADED_BY_TESTS))
                 .and(not(equivalentTo(BlockingIoThreads.class)))
                 .should()
-                .accessTargetWhere(describe("makes virtual threads", this::createsVirtualThreads))
+                .accessTargetWhere(describe("creates virtual threads", this::createsVirtualThreads))
                 .because(
-                        "there a virtual thread that waits within synchronized takes a processor;"
-                                + " WaitingThreads has others")
+                        "on Java 21 a virtual thread that blocks in synchronized pins its carrier;"
+                                + " use BlockingIoThreads")
                 .check(kaptan);
     }
 
@@ -128,7 +128,7 @@ class DependencyRulesTest {
                 .dependOnClassesThat(
                         resideInAPackage("dev.kaptan..")
                                 .and(not(resideInAPackage("dev.kaptan.api.model.."))))
-                .because("kinds are data that everybody may read")
+                .because("every module may depend on the model")
                 .check(kaptan);
     }
 
@@ -138,7 +138,7 @@ class DependencyRulesTest {
                 .that(not(resideInAnyPackage(ETCD_API_PACKAGES)))
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.kaptan.etcd.."))
-                .because("the store's protocol is nobody else's business")
+                .because("other modules reach the store through a port")
                 .check(kaptan);
     }
 
@@ -164,7 +164,7 @@ class DependencyRulesTest {
                 .that(not(resideInAnyPackage("dev.kaptan.runtime.cri..", "dev.kaptan.cri..")))
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.kaptan.cri.."))
-                .because("the node agent knows its port alone")
+                .because("the node agent depends only on the ContainerRuntime port")
                 .check(kaptan);
     }
 
@@ -174,7 +174,7 @@ class DependencyRulesTest {
                 .that(not(resideInAnyPackage(DRIVER_CLIENT_PACKAGES)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("dev.kaptan.csi..", "dev.kaptan.dra.."))
-                .because("volumes and devices of drivers are like any others")
+                .because("other packages treat driver volumes and devices like any others")
                 .check(kaptan);
     }
 
@@ -233,11 +233,22 @@ class DependencyRulesTest {
                 .should()
                 .callConstructorWhere(
                         describe(
-                                "makes Jetty's own connector",
+                                "creates Jetty's own connector",
                                 call ->
                                         call.getTargetOwner()
                                                 .isEquivalentTo(ServerConnector.class)))
-                .because("clients that come while Jetty's connector stops would wait for ever")
+                .because("clients that connect while Jetty's connector stops would hang")
+                .check(kaptan);
+    }
+
+    @Test
+    void onlyThePlatformPortKnowsItsImplementations() {
+        noClasses()
+                .that(not(resideInAPackage("dev.kaptan.cli.platform")))
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(LinuxPlatform|BsdPlatform|PosixPlatform|SystemdService)")
+                .because("commands must work on every supported system")
                 .check(kaptan);
     }
 
@@ -246,7 +257,7 @@ class DependencyRulesTest {
         slices().matching("dev.kaptan.(**)")
                 .should()
                 .beFreeOfCycles()
-                .because("a package is a feature with one way in")
+                .because("each package is one feature with one entry point")
                 .check(kaptan);
     }
 
@@ -257,7 +268,7 @@ class DependencyRulesTest {
                 .areAnnotatedWith(ConfigurationProperties.class)
                 .should()
                 .beRecords()
-                .because("a bad value stops the start and cannot appear later")
+                .because("invalid values fail at startup and cannot appear later")
                 .check(kaptan);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-class NeighboursTest {
+class PodAffinityAndSpreadTest {
 
     private static final String NEAR_DB =
             """
