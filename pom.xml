@@ -22,7 +22,7 @@
       <name>The maintainers of Kaptan</name>
     </developer>
   </developers>
-  <!-- The profile "release" asks for the address. -->
+  <!-- The release profile requires this address. -->
   <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
     <connection>scm:git:${kaptan.sources}</connection>
     <url>${kaptan.sources}</url>
@@ -60,11 +60,11 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Without a toolchain, programs of the build would run on the java of PATH, which may be older; tools/maven puts a JDK 25 there. -->
+    <!-- Without a toolchain, the build's programs would run on the java of the PATH, which may be older. -->
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
     <maven.compiler.fork>true</maven.compiler.fork>
-    <!-- tools/maven leaves the warnings out, which fail nothing. -->
-    <error-prone.warnings/>
+    <!-- Warnings fail nothing and cost compile time. -Derror-prone.warnings= shows them. -->
+    <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-boot.version>4.1.2</spring-boot.version>
@@ -74,7 +74,7 @@
     <docker-java.version>3.7.1</docker-java.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- Its code runs on every later grpc; the version of grpc itself is Spring Boot's. -->
+    <!-- The generated code runs on any later gRPC, whose version Spring Boot manages. -->
     <protoc-gen-grpc-java.version>1.80.0</protoc-gen-grpc-java.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-text.version>1.14.0</commons-text.version>
@@ -85,15 +85,17 @@
     <archunit.version>1.5.0</archunit.version>
     <re2j.version>1.8</re2j.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
-    <!-- 10.26.5 to 10.28.1 take objects of JSON for markup (CVE-2026-22028). -->
+    <!-- 10.26.5 to 10.28.1 treat JSON objects as markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <!-- What standalone's clusters keep their state in: ours or, with the profile on-etcd, etcd. -->
+    <!-- The store of the CLI tests' clusters: ours, or etcd with the profile on-etcd. -->
     <kaptan.it.store>ours</kaptan.it.store>
-    <!-- Long scenarios are tagged "proof": they run with the profile proof, or where a test is named. -->
+    <!-- JUnit tag expressions for *Test and *IT classes. The profiles integration and robustness run the rest (ADR 50). -->
     <kaptan.tests.only/>
-    <kaptan.tests.without>proof</kaptan.tests.without>
+    <kaptan.tests.without>integration | robustness</kaptan.tests.without>
+    <kaptan.its.only>smoke</kaptan.its.only>
+    <kaptan.its.without/>
     <!-- Most test JVMs end before the second JIT tier pays off: 0.6 times the CPU time in api-engine. -->
     <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes=</surefire.argLine>
   </properties>
@@ -267,7 +269,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- Models and HTTP over the JDK's client: the vertx transport is 20 MB that nobody here uses. -->
+      <!-- HTTP goes through the JDK's client; the unused Vert.x transport is 20 MB. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client</artifactId>
@@ -365,15 +367,37 @@
   </dependencies>
 
   <profiles>
-    <!-- The long scenarios and nothing else: mvn -P proof verify -->
+    <!-- When Maven itself runs on a suitable JDK, javac runs inside it and stays warm from module to module. -->
     <profile>
-      <id>proof</id>
+      <id>in-process-compiler</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
       <properties>
-        <kaptan.tests.only>proof</kaptan.tests.only>
-        <kaptan.tests.without/>
+        <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
+        <maven.compiler.fork>false</maven.compiler.fork>
       </properties>
     </profile>
-    <!-- Who names a test gets it, however long it is. -->
+    <!-- Only the tests that need containers, a browser, root or whole clusters. -->
+    <profile>
+      <id>integration</id>
+      <properties>
+        <kaptan.tests.only>integration</kaptan.tests.only>
+        <kaptan.tests.without>robustness</kaptan.tests.without>
+        <kaptan.its.only/>
+        <kaptan.its.without>smoke | robustness</kaptan.its.without>
+      </properties>
+    </profile>
+    <!-- Only the long scenarios. -->
+    <profile>
+      <id>robustness</id>
+      <properties>
+        <kaptan.tests.only>robustness</kaptan.tests.only>
+        <kaptan.tests.without/>
+        <kaptan.its.only>robustness</kaptan.its.only>
+      </properties>
+    </profile>
+    <!-- A test that is named runs whatever its tags. -->
     <profile>
       <id>named-test</id>
       <activation>
@@ -393,10 +417,10 @@
         </property>
       </activation>
       <properties>
-        <kaptan.tests.without/>
+        <kaptan.its.only/>
       </properties>
     </profile>
-    <!-- What Maven Central asks for: docs/releasing.md. -->
+    <!-- What Maven Central requires: docs/releasing.md. -->
     <profile>
       <id>release</id>
       <build>
@@ -414,7 +438,7 @@
                   <rules>
                     <requireProperty>
                       <property>kaptan.sources</property>
-                      <message>Say where the sources are public: -Dkaptan.sources=https://...</message>
+                      <message>Set the public source repository: -Dkaptan.sources=https://...</message>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -487,12 +511,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- Standalone's scenarios on a real etcd 3.5: mvn -P on-etcd -pl cli -am verify -->
+    <!-- The CLI's cluster tests on a real etcd 3.5: mvn -P on-etcd -pl cli -am verify -->
     <profile>
       <id>on-etcd</id>
       <properties>
         <kaptan.it.store>etcd</kaptan.it.store>
-        <kaptan.tests.without/>
+        <kaptan.its.only/>
         <test>none</test>
         <it.test>ClientsIT,KubectlOnEtcdIT,RecoveryOnEtcdIT,RejectedRequestsIT,WorkloadsIT</it.test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -527,8 +551,8 @@
           <configuration>
             <argLine>${surefire.argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <groups>${kaptan.tests.only}</groups>
-            <excludedGroups>${kaptan.tests.without}</excludedGroups>
+            <groups>${kaptan.its.only}</groups>
+            <excludedGroups>${kaptan.its.without}</excludedGroups>
           </configuration>
           <executions>
             <execution>
@@ -608,7 +632,7 @@
           <release>${maven.compiler.release}</release>
           <parameters>true</parameters>
           <compilerArgs>
-            <!-- A compiler ends before what the second JIT tier costs pays off: two thirds of the CPU time. -->
+            <!-- javac exits before the second JIT tier pays off: two thirds of the CPU time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-XDcompilePolicy=simple</arg>
@@ -640,7 +664,7 @@
           </annotationProcessorPaths>
         </configuration>
         <executions>
-          <!-- Null contracts are checked where they are promised: tests pass nulls on purpose. -->
+          <!-- No NullAway for tests, which pass nulls on purpose. -->
           <execution>
             <id>default-testCompile</id>
             <configuration>

@@ -10,11 +10,11 @@
   </parent>
   <artifactId>kaptan-cli</artifactId>
   <name>Kaptan :: cli</name>
-  <description>The five services in one JVM; PKI and kubeconfig; target of the kaptan command</description>
+  <description>The kaptan command: runs all five services in one JVM and manages clusters</description>
 
   <properties>
-    <!-- RSA keys are made three times as fast with both JIT tiers. -->
-    <!-- Services that start at the same time would each set up the logging of the JVM; ./kaptan switches that off, too. -->
+    <!-- RSA key generation is three times as fast with both JIT tiers. -->
+    <!-- Services that start concurrently would each initialize logging; the CLI disables that too. -->
     <surefire.argLine>-Dorg.springframework.boot.logging.LoggingSystem=none -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.argLine>
   </properties>
 
@@ -31,7 +31,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-state-tools</artifactId>
     </dependency>
-    <!-- Lies in a folder of its own, for stores that are started with it on their class path. -->
+    <!-- Copied to a separate folder, for stores that run on PostgreSQL. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-state-postgresql</artifactId>
@@ -69,7 +69,7 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-text</artifactId>
     </dependency>
-    <!-- Traces over HTTP, by the JDK's client. -->
+    <!-- Exports traces with the JDK's HTTP client. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing-bridge-otel</artifactId>
@@ -99,7 +99,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The contract of stores and the conformance tests: no build without tests needs them. -->
+    <!-- The store contract and the conformance tests; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>
@@ -133,7 +133,7 @@
 
   <build>
     <plugins>
-      <!-- What the launcher starts: every jar in one folder; beside it what the PostgreSQL engine adds. -->
+      <!-- The distribution: all jars in lib/, and the PostgreSQL engine's in postgresql/. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

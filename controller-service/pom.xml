@@ -10,15 +10,15 @@
   </parent>
   <artifactId>kaptan-controller-service</artifactId>
   <name>Kaptan :: controller-service</name>
-  <description>One package a controller</description>
+  <description>The built-in controllers, one package each</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
   <dependencies>
-    <!-- What objects use of quotas, as the API server charges it. -->
+    <!-- Quota evaluators, shared with the API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-model</artifactId>
@@ -35,7 +35,7 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
-    <!-- The API server that the scenarios of the tests run on. -->
+    <!-- Tests run against the real API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-engine</artifactId>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-api-gateway</artifactId>
   <name>Kaptan :: api-gateway</name>
-  <description>Spring Boot shell of the API engine: HTTP, WebSocket and TLS on Jetty, Spring Security, streams to the node agents</description>
+  <description>The API server as a Spring Boot service: HTTP, WebSocket and TLS on Jetty, Spring Security, streams to the node agents</description>
 
   <dependencies>
     <dependency>
@@ -41,7 +41,7 @@
     <dependency>
       <groupId>org.eclipse.jetty.ee11.websocket</groupId>
       <artifactId>jetty-ee11-websocket-jetty-server</artifactId>
-      <!-- Nothing here is found by scanning class files; 14 jars less. -->
+      <!-- No class path scanning is needed, which saves 14 jars. -->
       <exclusions>
         <exclusion>
           <groupId>org.eclipse.jetty.ee11</groupId>
@@ -85,7 +85,7 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Traces: only programs that can send them need the libraries. -->
+    <!-- Optional: only programs that export traces need these. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing-bridge-otel</artifactId>
@@ -99,7 +99,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The contract of stores and the conformance tests: no build without tests needs them. -->
+    <!-- The store contract and the conformance tests; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>

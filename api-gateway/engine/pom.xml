@@ -14,7 +14,7 @@
   <description>The API server as a library: verbs on resources, registry of kinds, admission, authorizers, watch cache, discovery. No Spring</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -48,7 +48,7 @@
 
   <build>
     <plugins>
-      <!-- The contract of stores, which adapters run too. -->
+      <!-- Exports the store contract, which adapters also run. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -14,7 +14,7 @@
   <description>A Kubernetes cluster inside a JUnit test: API server, controllers, scheduler and simulated nodes. No Docker, no Spring</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -23,7 +23,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-engine</artifactId>
     </dependency>
-    <!-- The controllers and the scheduler without the Spring shells around them. -->
+    <!-- The controllers and the scheduler, without Spring. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
@@ -62,26 +62,26 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
-    <!-- The version is the tests' own: JUnit 5 and 6 both do. -->
+    <!-- The user's project chooses JUnit 5 or 6. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Injected where the tests have it. -->
+    <!-- Injected if it is on the user's class path. -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The example of an operator. It is built on fabric8 7 and runs on 8, but for dependents without server-side apply. -->
+    <!-- For the example operator. Built on fabric8 7; runs on 8, except for dependents without server-side apply. -->
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
       <artifactId>operator-framework-core</artifactId>
       <version>5.3.2</version>
       <scope>test</scope>
       <exclusions>
-        <!-- The client's transport is the JDK's here. -->
+        <!-- The JDK's HTTP client is the transport. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>
@@ -109,7 +109,7 @@
               </excludes>
             </configuration>
           </execution>
-          <!-- What tests name themselves loads on Java 17 as well, where it says what it needs. -->
+          <!-- The public API also loads on Java 17, where it reports the required version. -->
           <execution>
             <id>entry</id>
             <goals>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-junit-spring</artifactId>
   <name>Kaptan :: junit-spring</name>
-  <description>The cluster of kaptan-junit for applications of Spring Boot</description>
+  <description>Spring Boot integration for kaptan-junit</description>
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
@@ -22,7 +22,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-junit</artifactId>
     </dependency>
-    <!-- The versions are the application's own. -->
+    <!-- The user's application chooses the versions. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
@@ -40,7 +40,7 @@
       <version>5.0.5</version>
       <scope>test</scope>
       <exclusions>
-        <!-- The client's transport is the JDK's here. -->
+        <!-- The JDK's HTTP client is the transport. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>

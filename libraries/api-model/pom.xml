@@ -14,9 +14,9 @@
   <description>Kinds as data: schemas, selectors, quantities, patches, Status, OpenAPI documents. No Spring</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- -Dkaptan.rewrite=golden makes the golden-file tests write what they find. -->
+    <!-- -Dkaptan.rewrite=golden rewrites the golden files. -->
     <kaptan.rewrite>none</kaptan.rewrite>
   </properties>
 
@@ -48,7 +48,7 @@
 
   <build>
     <plugins>
-      <!-- A JVM of its own: Maven may run on an older one than the generator's classes need. -->
+      <!-- Forked: Maven may run on an older JVM than the generator needs. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

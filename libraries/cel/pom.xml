@@ -11,10 +11,10 @@
   </parent>
   <artifactId>kaptan-cel</artifactId>
   <name>Kaptan :: cel</name>
-  <description>The Common Expression Language as Kubernetes speaks it: its libraries, types of schemas, cost limits, validation rules. No Spring</description>
+  <description>The Common Expression Language as Kubernetes uses it: libraries, schema types, cost limits, validation rules. No Spring</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -23,7 +23,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-model</artifactId>
     </dependency>
-    <!-- Parser and type checker alone: the evaluator is ours (docs/adr/0017). -->
+    <!-- Only the parser and type checker: the evaluator is ours (docs/adr/0017). -->
     <dependency>
       <groupId>dev.cel</groupId>
       <artifactId>compiler</artifactId>

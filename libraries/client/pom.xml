@@ -11,10 +11,10 @@
   </parent>
   <artifactId>kaptan-client</artifactId>
   <name>Kaptan :: client</name>
-  <description>What a controller needs around the fabric8 client: informers, keyed work queue, leader election, event recorder</description>
+  <description>Controller support on the fabric8 client: informers, keyed work queue, leader election, event recorder</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -47,7 +47,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
-    <!-- Traces: only programs that can send them need the libraries. -->
+    <!-- Optional: only programs that export traces need these. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing-bridge-otel</artifactId>
@@ -58,7 +58,7 @@
       <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The API server that tells users of the tests apart. -->
+    <!-- Tests run against the real API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-engine</artifactId>

@@ -11,10 +11,10 @@
   </parent>
   <artifactId>kaptan-support</artifactId>
   <name>Kaptan :: support</name>
-  <description>What the process of every service does alike: returning heap at rest, patient HTTP servers, shared calls</description>
+  <description>Utilities shared by all services: concurrency, HTTP servers, memory, metrics and tracing</description>
 
   <properties>
-    <!-- kaptan-junit brings it into tests of projects on Java 21. -->
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
 
@@ -23,25 +23,25 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Of those services alone that read certificate requests. -->
+    <!-- Optional: for services that parse certificate requests. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Of those services alone that have an HTTP server. -->
+    <!-- Optional: for services with an HTTP server. -->
     <dependency>
       <groupId>org.eclipse.jetty.ee11</groupId>
       <artifactId>jetty-ee11-servlet</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Meters: only services that show any need the library. -->
+    <!-- Optional: for services that export metrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Traces: only programs that can send them need the libraries. -->
+    <!-- Optional: only programs that export traces need these. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk-extension-autoconfigure</artifactId>

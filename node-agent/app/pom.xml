@@ -39,7 +39,7 @@
       <artifactId>kaptan-csi-api</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The API server that the agents of the tests run on. -->
+    <!-- Tests run against the real API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-api-engine</artifactId>
@@ -54,7 +54,7 @@
   </dependencies>
 
   <profiles>
-    <!-- A driver for tests: no build without tests needs it. -->
+    <!-- The test CSI driver; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-node-network</artifactId>
   <name>Kaptan :: node-network</name>
-  <description>What makes Services answer on a host: the rules of the service proxy, and names</description>
+  <description>Node networking: Service proxy, NetworkPolicy, DNS, Ingress and Gateway API</description>
 
   <dependencies>
     <dependency>
@@ -22,7 +22,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-support</artifactId>
     </dependency>
-    <!-- The server side comes with client-runtime. -->
+    <!-- The server side comes with kaptan-client. -->
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-client</artifactId>

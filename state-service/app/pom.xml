@@ -46,7 +46,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
-    <!-- bcrypt alone: the jar needs nothing of Spring for it. -->
+    <!-- For bcrypt only, which needs no other Spring jar. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
@@ -64,7 +64,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <!-- Contracts that other engines keep, and members for the tests of the tools. -->
+      <!-- Exports the engine contracts and test members. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

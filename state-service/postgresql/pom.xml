@@ -48,7 +48,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Contracts and members of the state service; where tests are left out altogether, there is no such jar. -->
+    <!-- The state service's contracts and test members; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-state-tools</artifactId>
   <name>Kaptan :: state-tools</name>
-  <description>An operator's work on a store: backup, restore, migration, status</description>
+  <description>Store administration: backup, restore, migration, status</description>
 
   <dependencies>
     <dependency>
@@ -30,7 +30,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Contracts and members of the state service; where tests are left out altogether, there is no such jar. -->
+    <!-- The state service's contracts and test members; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
       <activation>

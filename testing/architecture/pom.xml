@@ -43,7 +43,7 @@
   </dependencies>
 
   <properties>
-    <!-- -Dkaptan.rewrite=format makes FormatTest write what it would complain about. -->
+    <!-- -Dkaptan.rewrite=format makes FormatTest reformat the sources. -->
     <kaptan.rewrite>none</kaptan.rewrite>
   </properties>
 
@@ -59,23 +59,6 @@
             <kaptan.rewrite>${kaptan.rewrite}</kaptan.rewrite>
           </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <!-- The last module says what the tests of all took. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>budgets</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${project.basedir}/../../tools/budgets</executable>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -18,7 +18,7 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
     </dependency>
-    <!-- Its loop is measured in-process, without an API server. -->
+    <!-- The scheduling loop is measured in-process, without an API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-scheduler-service</artifactId>
@@ -32,12 +32,12 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
-    <!-- The rules of Services and the names of a node are measured without a cluster. -->
+    <!-- Service rules and DNS are measured without a cluster. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-node-network</artifactId>
     </dependency>
-    <!-- Test classes on it are measured beside the same on fabric8's mock. -->
+    <!-- Compared with fabric8's mock server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-junit</artifactId>
@@ -46,7 +46,7 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-server-mock</artifactId>
       <exclusions>
-        <!-- The API server's own version counts. -->
+        <!-- Use the API server's version. -->
         <exclusion>
           <groupId>org.bouncycastle</groupId>
           <artifactId>*</artifactId>

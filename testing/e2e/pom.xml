@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-e2e</artifactId>
   <name>Kaptan :: e2e</name>
-  <description>Tests of Kubernetes' public conformance list, for any cluster that a kubeconfig leads to</description>
+  <description>Tests of Kubernetes' public conformance list, runnable against any cluster</description>
 
   <dependencies>
     <dependency>
@@ -23,7 +23,7 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- The certificate of the webhooks that tests answer. -->
+    <!-- Certificates for the tests' webhook servers. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

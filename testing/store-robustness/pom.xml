@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-store-robustness</artifactId>
   <name>Kaptan :: store-robustness</name>
-  <description>Black-box contract of any etcd v3 store, and the proof that it keeps it while its members fail</description>
+  <description>Black-box contract and fault-injection tests for any etcd v3 store</description>
 
   <dependencies>
     <dependency>

@@ -11,14 +11,14 @@
   </parent>
   <artifactId>kaptan-cri-api</artifactId>
   <name>Kaptan :: cri-api</name>
-  <description>Messages and stubs of what is called over unix sockets, the Container Runtime Interface and KMS plug-ins, generated from our own .proto files</description>
+  <description>Messages and stubs of the Container Runtime Interface and the KMS plug-in API, generated from our own .proto files</description>
 
   <dependencies>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
       <exclusions>
-        <!-- Messages of Google's own services; none of ours refers to them. -->
+        <!-- Unused messages of Google's services. -->
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
@@ -42,7 +42,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- Nobody reads the warnings of generated code, and its null contracts are protobuf's. -->
+      <!-- No Error Prone or NullAway for generated code. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

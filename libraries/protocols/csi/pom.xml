@@ -18,7 +18,7 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
       <exclusions>
-        <!-- Messages of Google's own services; none of ours refers to them. -->
+        <!-- Unused messages of Google's services. -->
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
@@ -42,7 +42,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- Nobody reads the warnings of generated code, and its null contracts are protobuf's. -->
+      <!-- No Error Prone or NullAway for generated code. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

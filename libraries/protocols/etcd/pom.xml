@@ -18,7 +18,7 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
       <exclusions>
-        <!-- Messages of Google's own services; none of ours refers to them. -->
+        <!-- Unused messages of Google's services. -->
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
@@ -29,12 +29,12 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
-    <!-- The transport of both sides: the store's server and the gateway's client. -->
+    <!-- The transport of the store's server and the gateway's client. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
     </dependency>
-    <!-- Their transport in one JVM: messages, and the arrays in them, are handed over as they are. -->
+    <!-- The in-process transport, which passes messages without copying. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-inprocess</artifactId>
@@ -47,7 +47,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- Nobody reads the warnings of generated code, and its null contracts are protobuf's. -->
+      <!-- No Error Prone or NullAway for generated code. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -7,6 +7,7 @@ import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.cert.Certificate;
 
 /** Tests that configuration files are reloaded while the gateway runs. */
+@Tag("integration")
 class ConfigReloadTest {
 
     private static final String NODES = "/api/v1/nodes";

@@ -10,6 +10,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** Tests clients that send a request and then stall or disconnect. */
+@Tag("integration")
 class StalledClientsTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";

@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.ApiServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
+@Tag("integration")
 class SwaggerUiTest {
 
     @TempDir static Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Tests bulk changes and node draining through the web UI. */
+@Tag("integration")
 class WebUiBulkChangesTest {
 
     private static final String SETTINGS = "/api/v1/namespaces/default/configmaps";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import java.time.Duration;
  * -Dkaptan.page.openings=N} also times N page loads, and {@code -Dkaptan.page.pods=N} sets the
  * number of Pods.
  */
+@Tag("integration")
 class WebUiManyPodsTest {
 
     private static final int PODS = Integer.getInteger("kaptan.page.pods", 120);

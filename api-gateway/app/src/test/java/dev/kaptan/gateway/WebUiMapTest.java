@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import java.nio.file.Path;
  * Tests the web UI's map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} also
  * regenerates the screenshots in {@code docs/}.
  */
+@Tag("integration")
 class WebUiMapTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";

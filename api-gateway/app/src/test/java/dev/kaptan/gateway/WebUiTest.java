@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class WebUiTest {
     }
 
     @Test
+    @Tag("integration")
     void showsProblemsCatchesUpAndLogsOut() throws Exception {
         createPod("shop", MARKUP);
         cluster.create(

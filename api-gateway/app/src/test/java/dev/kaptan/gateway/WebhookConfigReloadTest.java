@@ -11,6 +11,7 @@ import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Tests that webhook addresses and the audit policy are reloaded while the gateway runs. */
+@Tag("integration")
 class WebhookConfigReloadTest {
 
     private static final String PODS = "/api/v1/namespaces/default/pods";

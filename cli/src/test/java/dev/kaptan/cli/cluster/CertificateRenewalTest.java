@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.pki.TestCredentials;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Tests a cluster that runs for longer than its certificates are valid. */
+@Tag("integration")
 class CertificateRenewalTest {
 
     @TempDir static Path directory;

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Tests, through the API, how admission and the controllers handle an Ingress. */
-@Tag("proof")
+@Tag("robustness")
 class IngressesTest {
 
     @Test

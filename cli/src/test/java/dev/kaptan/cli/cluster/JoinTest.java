@@ -34,7 +34,7 @@ import java.util.List;
  * Tests mutual authentication between a joining node and its cluster, and the cases that are
  * rejected.
  */
-@Tag("proof")
+@Tag("robustness")
 class JoinTest {
 
     @TempDir static Path directory;

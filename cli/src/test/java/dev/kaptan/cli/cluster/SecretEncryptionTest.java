@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** Tests that, with default settings, Secrets cannot be read from a stolen disk or backup. */
+@Tag("integration")
 class SecretEncryptionTest {
 
     private static final String PASSWORD = "correct horse battery staple";

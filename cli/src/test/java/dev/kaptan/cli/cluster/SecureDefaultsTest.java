@@ -6,6 +6,7 @@ import dev.kaptan.cli.check.CheckFinding;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.command.CheckCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** Tests that a cluster with default settings passes {@code ./kaptan check security}. */
+@Tag("integration")
 class SecureDefaultsTest {
 
     private static final String INSECURE_OBJECTS =

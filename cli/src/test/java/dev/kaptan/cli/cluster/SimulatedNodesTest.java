@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Tests how manifests written for real clusters behave on simulated nodes. */
+@Tag("integration")
 class SimulatedNodesTest {
 
     @TempDir static Path directory;

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /** Tests that a collector receives the spans of all services for a Pod in one trace. */
+@Tag("integration")
 class TracesTest {
 
     private static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";

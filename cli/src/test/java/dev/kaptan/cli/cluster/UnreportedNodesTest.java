@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * writes.
  */
 @Timeout(60)
+@Tag("integration")
 class UnreportedNodesTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final ClusterOptions OPTIONS =

@@ -17,7 +17,7 @@ import java.util.List;
  * Tests that upstream's kube-controller-manager, with one ServiceAccount per controller, and
  * kube-scheduler work against Kaptan's API server.
  */
-@Tag("proof")
+@Tag("robustness")
 @EnabledIf(
         value = "dev.kaptan.cli.cluster.UpstreamProcess#installed",
         disabledReason = "needs Kubernetes' programs; tools/install-test-tools installs them")

@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
  * There are two controller and two scheduler processes, each pair with one leader. Any process may
  * be killed.
  */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ComposeIT {

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Follows the runbook for a control plane on three hosts, any one of which may fail. */
-@Tag("proof")
+@Tag("robustness")
 @EnabledIf("canSimulateHosts")
 class ControlPlaneIT {
 

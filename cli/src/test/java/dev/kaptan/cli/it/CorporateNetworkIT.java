@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 
 /** Tests the build and a cluster behind a proxy, with certificates from a corporate CA. */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 class CorporateNetworkIT {
 

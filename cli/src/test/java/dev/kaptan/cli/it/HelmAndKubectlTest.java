@@ -24,7 +24,7 @@ import java.util.Map;
  * Tests {@code helm} and {@code kubectl} with default settings against an in-memory cluster with
  * controllers and a node.
  */
-@Tag("proof")
+@Tag("robustness")
 class HelmAndKubectlTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -13,7 +13,7 @@ import java.util.Map;
  * Tests that a cluster admits the Helm chart's objects, with the chart's default replica counts.
  * The nodes are simulated, so no service runs; {@link HelmIT} covers that.
  */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",

@@ -23,7 +23,7 @@ import java.util.Set;
  * Installs the Helm chart as users do: a cluster inside a Kaptan cluster, with the chart's default
  * replica counts, in a namespace that enforces the {@code restricted} level.
  */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 @EnabledIf(
         value = "dev.kaptan.cli.it.ExternalTools#helmInstalled",

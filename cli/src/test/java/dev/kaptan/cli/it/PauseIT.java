@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 
 /** Tests pausing a cluster with real containers, and resuming or stopping it. */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 class PauseIT {
 

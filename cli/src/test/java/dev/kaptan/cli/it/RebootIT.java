@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Tests recovery from a power loss, after which only the host's disk remains. */
-@Tag("proof")
+@Tag("robustness")
 @NeedsEngine
 class RebootIT {
 

@@ -12,6 +12,7 @@ import dev.kaptan.cli.permissions.ResolvedBinding;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Tests the permissions that the cluster's components use while each of them has work to do. */
+@Tag("integration")
 class ComponentPermissionsTest {
 
     private static final String POLICY =

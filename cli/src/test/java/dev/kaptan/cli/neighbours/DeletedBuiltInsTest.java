@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 
 /** Tests what happens when an administrator deletes the cluster's built-in objects. */
+@Tag("integration")
 class DeletedBuiltInsTest {
 
     private static final String STORAGE = "/apis/storage.k8s.io/v1/storageclasses";

@@ -1,6 +1,9 @@
 package dev.kaptan.cli.neighbours;
 
+import org.junit.jupiter.api.Tag;
+
 /** Runs the noisy neighbor scenario on simulated containers, in every build. */
+@Tag("integration")
 class NoisyNeighborTest extends NoisyNeighborScenario {
 
     @Override

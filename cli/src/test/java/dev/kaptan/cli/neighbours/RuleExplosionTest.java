@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.stream.Collectors.joining;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
 
 /** Tests that objects whose cost is the product of their list sizes stay within a node's limits. */
 @Timeout(600)
+@Tag("integration")
 class RuleExplosionTest {
 
     private static final String CORE = "/api/v1/namespaces/loud";

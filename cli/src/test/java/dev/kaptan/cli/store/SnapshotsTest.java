@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.client.WatcherException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Tests saving and loading snapshots of a running cluster, and the effect on its clients. */
+@Tag("integration")
 class SnapshotsTest {
 
     @TempDir static Path directory;

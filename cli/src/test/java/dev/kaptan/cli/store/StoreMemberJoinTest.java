@@ -9,6 +9,7 @@ import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
+@Tag("integration")
 class StoreMemberJoinTest {
 
     private static final StoreMember OWN =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Creates, reads, applies and deletes an object of every kind with {@code kubectl}. */
+@Tag("integration")
 class KubectlEveryKindTest {
 
     private static final String NAMESPACE = "every";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /** Runs the first example of docs/junit.md, verbatim, on older JVMs that projects use. */
+@Tag("integration")
 class OlderJavaTest {
 
     private static final Path GUIDE = Path.of("../../docs/junit.md");

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 
 /** Tests what users see when a volume disappears or the node's disk is full. */
+@Tag("integration")
 class DiskFailuresTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String IMAGE = "busybox:1.36";

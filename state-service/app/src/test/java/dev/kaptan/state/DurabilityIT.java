@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * Kills the service process (SIGKILL) under write load, with snapshots and log purges in between.
  */
-@Tag("proof")
+@Tag("robustness")
 class DurabilityIT {
 
     private static final int CLIENTS = 8;

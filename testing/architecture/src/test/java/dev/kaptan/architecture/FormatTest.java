@@ -12,9 +12,9 @@ import com.google.googlejavaformat.java.StringWrapper;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 
 class FormatTest {
 
@@ -25,21 +25,27 @@ class FormatTest {
     @Test
     void everySourceIsFormattedWithGoogleJavaFormat() throws Exception {
         var rewrite = "format".equals(System.getProperty("kaptan.rewrite"));
-        var unformatted = new ArrayList<Path>();
-        for (var file : SourceTree.javaFiles()) {
-            var source = Files.readString(file);
-            var formatted = formatted(file, source);
-            if (!formatted.equals(source)) {
-                if (rewrite) {
-                    Files.writeString(file, formatted);
-                } else {
-                    unformatted.add(SourceTree.ROOT.relativize(file));
-                }
-            }
-        }
+        var unformatted =
+                SourceTree.javaFiles().parallelStream()
+                        .filter(file -> !isFormatted(file, rewrite))
+                        .map(SourceTree.ROOT::relativize)
+                        .toList();
         assertThat(unformatted)
                 .as("rewrite with: mvn -pl testing/architecture test -Dkaptan.rewrite=format")
                 .isEmpty();
+    }
+
+    private static boolean isFormatted(Path file, boolean rewrite) {
+        try {
+            var source = Files.readString(file);
+            var formatted = formatted(file, source);
+            if (rewrite && !formatted.equals(source)) {
+                Files.writeString(file, formatted);
+            }
+            return rewrite || formatted.equals(source);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String formatted(Path file, String source) throws IOException {

@@ -40,6 +40,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -57,6 +58,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Tests the network controllers against a fake host that records commands without running them. */
 @Timeout(300)
+@Tag("integration")
 class HostNetworkTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -21,6 +21,7 @@ import dev.kaptan.runtime.memory.SimulatedBehavior;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -35,6 +36,7 @@ import java.util.Map;
 
 /** Tests an agent on a host that cannot install packet rules. */
 @EnabledOnOs(OS.LINUX)
+@Tag("integration")
 class MissingRulesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -126,7 +126,7 @@ class HttpProxyServerTest {
      * The process holds both ends of each connection and needs a limit of about 13,000 open files.
      */
     @Test
-    @Tag("proof")
+    @Tag("robustness")
     void tenThousandHalfOpenConnectionsDoNotBlockRequests() throws Exception {
         assertServesDespiteHalfOpen(10_000);
     }

@@ -10,6 +10,7 @@ import dev.kaptan.client.cache.ObjectKey;
 import org.eclipse.jetty.server.Request;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** The backend receives the request target that the router matched, byte for byte. */
+@Tag("integration")
 class RequestTargetTest {
 
     private static final String PLAIN = "Connection: close\r\n";

@@ -1,5 +1,6 @@
 package dev.kaptan.network.proxy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 import java.lang.annotation.ElementType;
@@ -13,4 +14,5 @@ import java.lang.annotation.Target;
 @EnabledIf(
         value = "dev.kaptan.network.proxy.NamespaceHost#canBeMade",
         disabledReason = "needs root, ip and nft; tools/install-test-tools installs them")
+@Tag("integration")
 public @interface RequiresNetworkNamespaces {}

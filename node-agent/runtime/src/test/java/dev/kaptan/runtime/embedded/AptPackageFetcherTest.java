@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+@Tag("integration")
 class AptPackageFetcherTest {
 
     @Test
@@ -29,7 +30,7 @@ class AptPackageFetcherTest {
 
     /** An interrupted download resumes months later, when the mirror has another release. */
     @Test
-    @Tag("proof")
+    @Tag("robustness")
     void ignoresPackagesOfAnOlderRelease(@TempDir Path directory) throws Exception {
         assumeThat(TestEngine.canRun() && AptPackageFetcher.available())
                 .as("needs root and apt")

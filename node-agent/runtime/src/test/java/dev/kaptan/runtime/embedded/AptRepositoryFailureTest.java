@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Tests the error message when the package mirror fails, and that the next attempt resumes. */
+@Tag("integration")
 class AptRepositoryFailureTest {
 
     private static final String LINE =

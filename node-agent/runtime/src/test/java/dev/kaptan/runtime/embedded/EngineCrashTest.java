@@ -8,6 +8,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import java.util.List;
 /**
  * Tests an engine that exits unexpectedly. Its programs are scripts, so the tests do not need root.
  */
+@Tag("integration")
 class EngineCrashTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -9,6 +9,7 @@ import dev.kaptan.runtime.host.FileTrees;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests network tools and engine updates with the real apt and a mirror on loopback. */
+@Tag("integration")
 class FetchedPackagesTest {
 
     /** With an epoch and a plus sign, which file names encode differently. */

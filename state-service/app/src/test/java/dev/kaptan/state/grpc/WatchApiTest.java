@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/** Tests watch behavior that the shared contract in {@code state-proof} does not cover. */
+/** Tests watch behavior that the shared contract in {@code store-robustness} does not cover. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WatchApiTest {
 

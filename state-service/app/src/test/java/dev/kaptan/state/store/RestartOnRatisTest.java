@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Tests that startup cost depends on the size of the data, not on the number of past changes. */
-@Tag("proof")
+@Tag("robustness")
 class RestartOnRatisTest {
 
     private static final int KEYS = 20;

@@ -19,7 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Kills the database under load and restarts it. */
-@Tag("proof")
+@Tag("robustness")
 @NeedsPostgres
 class DatabaseLossIT {
 

@@ -104,7 +104,7 @@ public interface EngineUnderTest {
         }
 
         private static Map<String, String> postgresql(String username, String password) {
-            var schema = "proof_" + System.currentTimeMillis();
+            var schema = "robustness_" + System.currentTimeMillis();
             return Map.of(
                     "engine", "postgresql",
                     "postgresql.username", username,

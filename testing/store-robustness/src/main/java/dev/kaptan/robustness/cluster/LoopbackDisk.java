@@ -50,7 +50,7 @@ final class LoopbackDisk implements AutoCloseable {
 
     /** Returns why this host cannot mount such disks, or null if it can. */
     static @Nullable String unavailableReason() throws IOException, InterruptedException {
-        var scratch = Files.createTempDirectory("state-proof-disk");
+        var scratch = Files.createTempDirectory("store-robustness-disk");
         try (var disk = new LoopbackDisk(scratch.resolve("image"), scratch.resolve("mounted"))) {
             disk.freeze();
             disk.thaw();

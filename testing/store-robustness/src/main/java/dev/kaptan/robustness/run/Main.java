@@ -35,7 +35,7 @@ public final class Main {
 
     private static boolean run(RobustnessOptions options) throws IOException, InterruptedException {
         var kept = options.directory();
-        var directory = kept == null ? Files.createTempDirectory("state-proof") : kept;
+        var directory = kept == null ? Files.createTempDirectory("store-robustness") : kept;
         Files.createDirectories(directory);
         print(options.toString());
         var problems = runOnCluster(options, directory);

@@ -1,0 +1,151 @@
+package dev.kaptan.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Uses each release archive as a new user does: without Maven, a checkout or write access to it.
+ */
+class ArchiveIT {
+
+    private static final String NAME = System.getProperty("kaptan.archive");
+    private static final Path TARGET = Path.of("target").toAbsolutePath();
+    private static final String LINUX =
+            NAME + "-linux-" + System.getProperty("os.arch") + ".tar.gz";
+
+    @TempDir Path directory;
+
+    private Path script() {
+        return directory.resolve("my tools").resolve(NAME).resolve("bin/kaptan");
+    }
+
+    private String run(String javaHome, String... command) throws Exception {
+        var output = directory.resolve("output");
+        var builder =
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "HOME",
+                                directory.resolve("home").toString(),
+                                "JAVA_HOME",
+                                javaHome,
+                                "KAPTAN_NO_AOT",
+                                "yes"));
+        var process = builder.start();
+        if (!process.waitFor(Duration.ofMinutes(5))) {
+            process.destroyForcibly();
+        }
+        assertThat(process.waitFor()).as(Files.readString(output)).isZero();
+        return Files.readString(output);
+    }
+
+    private void unpack(String archive) throws Exception {
+        var tools = Files.createDirectory(directory.resolve("my tools")).toString();
+        run("", "tar", "-xzf", TARGET.resolve(archive).toString(), "-C", tools);
+        run("", "chmod", "-R", "a-w", tools);
+    }
+
+    private void runsACluster(String javaHome) throws Exception {
+        var installed = run("", "ls", "-lR", "my tools");
+        var kaptan = Files.createSymbolicLink(directory.resolve("link"), script()).toString();
+        try {
+            assertThat(run(javaHome, kaptan, "up", "--engine", "simulated", "--name", "try"))
+                    .contains("1 of 1 nodes ready", "with kaptan down --name try");
+            assertThat(directory.resolve("home/.local/share/kaptan/try/kubeconfig")).exists();
+            assertThat(run(javaHome, kaptan, "list")).containsPattern("try +running");
+            assertThat(run(javaHome, kaptan, "status", "--name", "try")).contains("node-1 Ready");
+            run(javaHome, kaptan, "kubeconfig", "--merge", "--name", "try");
+            assertThat(directory.resolve("home/.kube/config"))
+                    .content()
+                    .contains("current-context: kaptan-try");
+        } finally {
+            run(javaHome, kaptan, "reset", "--name", "try");
+        }
+        assertThat(directory.resolve("home/.kube/config")).content().doesNotContain("kaptan");
+        assertThat(run("", "ls", "-lR", "my tools")).isEqualTo(installed);
+    }
+
+    @Test
+    void theGenericArchiveRunsAClusterOnAnInstalledJava() throws Exception {
+        unpack(NAME + ".tar.gz");
+        runsACluster(System.getProperty("java.home"));
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "built on Linux only")
+    void theLinuxArchiveRunsAClusterOnItsOwnRuntime() throws Exception {
+        unpack(LINUX);
+        var doctor = run("", "sh", "-c", "\"$0\" doctor || true", script().toString());
+        assertThat(doctor).contains("my tools/" + NAME + "/runtime");
+        runsACluster("");
+    }
+
+    @Test
+    void theZipHasTheSameFilesAsTheTar() throws Exception {
+        var inTar =
+                run("", "tar", "-tzf", TARGET.resolve(NAME + ".tar.gz").toString())
+                        .lines()
+                        .filter(name -> !name.endsWith("/"));
+        try (var zip = new ZipFile(TARGET.resolve(NAME + ".zip").toFile())) {
+            assertThat(zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
+                    .containsExactlyInAnyOrderElementsOf(inTar.toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".tar.gz", ".zip", ".cdx.json"})
+    void theChecksumMatches(String suffix) throws Exception {
+        var digest =
+                MessageDigest.getInstance("SHA-256")
+                        .digest(Files.readAllBytes(TARGET.resolve(NAME + suffix)));
+        assertThat(TARGET.resolve(NAME + suffix + ".sha256"))
+                .content()
+                .startsWith(HexFormat.of().formatHex(digest) + " ")
+                .contains(NAME + suffix);
+    }
+
+    @Test
+    void theBillOfMaterialsListsEveryLibrary() throws Exception {
+        var bom = JsonMapper.shared().readTree(TARGET.resolve(NAME + ".cdx.json"));
+        var listed =
+                bom.path("components")
+                        .valueStream()
+                        .map(component ->
+                                component.path("name").asString()
+                                        + "-"
+                                        + component.path("version").asString()
+                                        + ".jar")
+                        .toList();
+        try (var zip = new ZipFile(TARGET.resolve(NAME + ".zip").toFile())) {
+            assertThat(
+                            zip.stream()
+                                    .map(entry -> Path.of(entry.getName()).getFileName().toString())
+                                    .filter(name -> name.endsWith(".jar")))
+                    .isNotEmpty()
+                    .isSubsetOf(listed);
+        }
+    }
+}
