@@ -29,6 +29,7 @@
   </scm>
 
   <modules>
+    <module>testing/support</module>
     <module>libraries/support</module>
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
@@ -190,6 +191,12 @@
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-store-robustness</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-test-support</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>

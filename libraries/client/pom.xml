@@ -64,5 +64,9 @@
       <artifactId>kaptan-api-engine</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

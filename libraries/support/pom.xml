@@ -63,5 +63,9 @@
       <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -109,19 +111,18 @@ class AuditTest {
      * Waits for the event of the only request with this URI, which is written after the response.
      */
     private static ObjectNode event(String uri) throws IOException, InterruptedException {
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (System.nanoTime() < end) {
-            String written = Files.readString(log);
-            String whole = written.substring(0, written.lastIndexOf('\n') + 1);
-            for (String line : whole.lines().toList()) {
-                ObjectNode event = Json.parseObject(line.getBytes(UTF_8));
-                if (Json.text(event, "requestURI").equals(uri)) {
-                    return event;
-                }
-            }
-            Thread.sleep(20);
-        }
-        throw new AssertionError("no event of " + uri + " in " + Files.readString(log));
+        return Polling.await("an event for " + uri)
+                .until(() -> findEvent(uri), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static Optional<ObjectNode> findEvent(String uri) throws IOException {
+        String written = Files.readString(log);
+        String whole = written.substring(0, written.lastIndexOf('\n') + 1);
+        return whole.lines()
+                .map(line -> Json.parseObject(line.getBytes(UTF_8)))
+                .filter(event -> Json.text(event, "requestURI").equals(uri))
+                .findFirst();
     }
 
     @Test
@@ -152,11 +153,7 @@ class AuditTest {
         String uri = MAPS + "?limit=7";
         assertThat(send("GET", uri, "root-token", "").statusCode()).isEqualTo(200);
         ObjectNode event = event(uri);
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (!RECEIVED.contains(event) && System.nanoTime() < end) {
-            Thread.sleep(20);
-        }
-        assertThat(RECEIVED).contains(event);
+        Polling.await("delivery").untilAsserted(() -> assertThat(RECEIVED).contains(event));
         assertThat(send("GET", "/metrics", "root-token", "").body())
                 .contains(
                         "apiserver_audit_error_total{plugin=\"webhook\"} 0.0",

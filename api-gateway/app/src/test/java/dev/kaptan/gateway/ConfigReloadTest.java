@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,6 @@ import java.security.cert.Certificate;
 class ConfigReloadTest {
 
     private static final String NODES = "/api/v1/nodes";
-    private static final long A_MINUTE = 60_000_000_000L;
 
     @TempDir static Path folder;
     private static Path authentication;
@@ -79,11 +79,7 @@ class ConfigReloadTest {
     }
 
     private static void await(String what, AwaitedCondition awaitedCondition) throws Exception {
-        long end = System.nanoTime() + A_MINUTE;
-        while (!awaitedCondition.isMet()) {
-            assertThat(System.nanoTime()).as(what + " within a minute").isLessThan(end);
-            Thread.sleep(100);
-        }
+        Polling.await(what).until(awaitedCondition::isMet);
     }
 
     private static int anonymously(String path) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -146,13 +147,7 @@ class CustomResourceClientsTest {
 
     /** An updated CRD takes effect shortly after it is written. */
     private void awaitOutput(String text, String... args) throws Exception {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        String output = kubectl(args);
-        while (!output.contains(text) && System.nanoTime() < end) {
-            Thread.sleep(100);
-            output = kubectl(args);
-        }
-        assertThat(output).contains(text);
+        Polling.await("the output").untilAsserted(() -> assertThat(kubectl(args)).contains(text));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -138,12 +139,8 @@ class EngineOverHttpTest {
                 """;
         var path = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
         assertThat(post(path, "application/json", binding).statusCode()).isEqualTo(201);
-        int code = 403;
-        for (int i = 0; i < 1500 && code == 403; i++) {
-            code = gateway.get(alice, CONFIG_MAPS).statusCode();
-            Thread.sleep(20);
-        }
-        assertThat(code).isEqualTo(200);
+        Polling.await("the binding")
+                .until(() -> gateway.get(alice, CONFIG_MAPS).statusCode(), code -> code == 200);
         assertThat(gateway.get(alice, "/api/v1/namespaces/default/secrets").statusCode())
                 .isEqualTo(403);
     }

@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpsServer;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +30,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -182,13 +182,10 @@ class ExtensionServerTest {
     }
 
     private static void awaitReason(String reason) throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        var last = "";
-        while (!last.contains("\"reason\":\"" + reason + "\"")) {
-            assertThat(System.nanoTime()).as(last).isLessThan(end);
-            Thread.sleep(10);
-            last = gateway.get(gateway.admin(), API_SERVICES + "/v1.ext.io").body();
-        }
+        Polling.await(reason)
+                .until(
+                        () -> gateway.get(gateway.admin(), API_SERVICES + "/v1.ext.io").body(),
+                        body -> body.contains("\"reason\":\"" + reason + "\""));
     }
 
     /** Returns the first request for a path. The gateway may request other paths at any time. */

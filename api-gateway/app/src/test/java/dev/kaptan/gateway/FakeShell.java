@@ -2,6 +2,8 @@ package dev.kaptan.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Polling;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,11 +84,7 @@ final class FakeShell implements FakeKubelet.ConnectionScript {
         return received.toString();
     }
 
-    void awaitReceived(String text) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!received().contains(text) && System.nanoTime() < end) {
-            Thread.sleep(20);
-        }
-        assertThat(received()).contains(text);
+    void awaitReceived(String text) {
+        Polling.await("input", TIMEOUT).untilAsserted(() -> assertThat(received()).contains(text));
     }
 }

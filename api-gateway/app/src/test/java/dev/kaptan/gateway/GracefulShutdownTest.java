@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -132,16 +133,16 @@ class GracefulShutdownTest {
     }
 
     private static void awaitConnectionRefused(TestGateway gateway) throws Exception {
-        while (true) {
-            try (var client = gateway.admin()) {
-                gateway.get(client, "/readyz");
-            } catch (ConnectException rejected) {
-                return;
-            } catch (IOException tooLate) {
-                // The kernel accepted the connection, but the gateway did not.
-            }
-            Thread.sleep(10);
-        }
+        Polling.await("a refused connection")
+                .until(() -> {
+                    try (var client = gateway.admin()) {
+                        gateway.get(client, "/readyz");
+                        return false;
+                    } catch (IOException e) {
+                        // Otherwise the kernel accepted the connection, but the gateway did not.
+                        return e instanceof ConnectException;
+                    }
+                });
     }
 
     @Test
@@ -166,11 +167,11 @@ class GracefulShutdownTest {
                                 "--kaptan.gateway.shutdown.delay-duration=1h")) {
             assertThat(gateway.get(gateway.admin(), "/readyz").statusCode()).isEqualTo(200);
             var stopping = Thread.ofPlatform().start(gateway::close);
-            var ready = gateway.get(gateway.admin(), "/readyz");
-            while (ready.statusCode() == 200) {
-                Thread.sleep(10);
-                ready = gateway.get(gateway.admin(), "/readyz");
-            }
+            var ready =
+                    Polling.await("not ready")
+                            .until(
+                                    () -> gateway.get(gateway.admin(), "/readyz"),
+                                    response -> response.statusCode() != 200);
             assertThat(ready.body())
                     .contains("[+]etcd ok\n", "[-]shutdown failed: process is shutting down\n");
             assertThat(gateway.get(gateway.admin(), "/livez").statusCode()).isEqualTo(200);

@@ -3,6 +3,7 @@ package dev.kaptan.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,19 +67,16 @@ final class HeadlessBrowser implements AutoCloseable {
         }
     }
 
-    private void awaitDriver() throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            try {
-                call(HttpRequest.newBuilder(base.resolve("status")).GET());
-                return;
-            } catch (IOException e) {
-                if (System.nanoTime() > end || !driver.isAlive()) {
-                    close();
-                    throw new IllegalStateException("chromedriver does not answer", e);
-                }
-                Thread.sleep(20);
-            }
+    private void awaitDriver() {
+        try {
+            Polling.await("chromedriver", TIMEOUT)
+                    .failFast("chromedriver exited", () -> !driver.isAlive())
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(
+                            () -> call(HttpRequest.newBuilder(base.resolve("status")).GET()));
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
     }
 

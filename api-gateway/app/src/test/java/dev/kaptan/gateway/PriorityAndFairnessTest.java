@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,11 +137,7 @@ class PriorityAndFairnessTest {
                         + requests
                         + ".0";
         var admin = gateway.admin();
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-        while (!gateway.get(admin, "/metrics").body().contains(line)) {
-            assertThat(System.nanoTime()).as(line).isLessThan(end);
-            Thread.sleep(20);
-        }
+        Polling.await(line).until(() -> gateway.get(admin, "/metrics").body().contains(line));
     }
 
     @Test

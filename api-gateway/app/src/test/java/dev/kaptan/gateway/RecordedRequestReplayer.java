@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.testing.Polling;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -85,9 +86,8 @@ final class RecordedRequestReplayer {
         String accounts = namespaces + "/t/serviceaccounts";
         send("POST", accounts, JSON, "{\"metadata\":{\"name\":\"default\"}}");
         send("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", JSON, WIDGETS);
-        while (gateway.get(admin, "/apis/example.com/v1").statusCode() != 200) {
-            Thread.sleep(20);
-        }
+        Polling.await("the CRD")
+                .until(() -> gateway.get(admin, "/apis/example.com/v1").statusCode() == 200);
     }
 
     /**

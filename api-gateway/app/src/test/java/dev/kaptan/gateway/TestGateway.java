@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.testing.Polling;
 
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.AbstractConnector;
@@ -105,13 +106,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     private static void awaitEngine(dev.kaptan.gateway.engine.EngineStarter engine) {
-        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (!engine.isRunning()) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("the engine did not start within 2 minutes");
-            }
-            java.util.concurrent.locks.LockSupport.parkNanos(5_000_000);
-        }
+        Polling.await("the engine").until(engine::isRunning);
     }
 
     URI uri(String path) {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,11 +128,7 @@ class WebhookConfigReloadTest {
     }
 
     private static void await(String what, Callable<Boolean> check) throws Exception {
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (!check.call()) {
-            assertThat(System.nanoTime()).as(what + " within a minute").isLessThan(end);
-            Thread.sleep(100);
-        }
+        Polling.await(what).until(check);
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.scheduler.SchedulerApplication;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -200,28 +201,10 @@ public final class InMemoryCluster implements AutoCloseable {
 
     /** Polls until the value satisfies the condition. A request that times out is retried. */
     public static <T> T await(String what, Supplier<T> probe, Predicate<T> condition) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            Object seen;
-            try {
-                T found = probe.get();
-                if (condition.test(found)) {
-                    return found;
-                }
-                seen = found;
-            } catch (KubernetesClientException late) {
-                seen = late;
-            }
-            if (System.nanoTime() > end) {
-                throw new AssertionError(what + " did not happen; seen: " + seen);
-            }
-            try {
-                Thread.sleep(50);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted", e);
-            }
-        }
+        return Polling.await(what, TIMEOUT)
+                .pollInterval(Duration.ofMillis(50))
+                .ignoreExceptionsInstanceOf(KubernetesClientException.class)
+                .until(probe::get, condition);
     }
 
     @Override

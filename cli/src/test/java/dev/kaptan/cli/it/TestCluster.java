@@ -1,6 +1,7 @@
 package dev.kaptan.cli.it;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.testing.Polling;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,7 +97,7 @@ public final class TestCluster implements AutoCloseable {
         try {
             start();
             return this;
-        } catch (AssertionError e) {
+        } catch (AssertionError | RuntimeException e) {
             close();
             throw e;
         }
@@ -274,33 +276,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** Polls until the condition is true; on timeout, fails with the last value seen. */
     static <T> T eventually(
-            String what,
-            Duration timeout,
-            java.util.function.Supplier<T> probe,
-            Predicate<T> condition) {
-        var deadline = System.nanoTime() + timeout.toNanos();
-        T seen;
-        do {
-            seen = probe.get();
-            if (condition.test(seen)) {
-                return seen;
-            }
-            pause();
-        } while (System.nanoTime() < deadline);
-        throw new AssertionError(what + " did not happen within " + timeout + "; seen: " + seen);
+            String what, Duration timeout, Supplier<T> probe, Predicate<T> condition) {
+        return Polling.await(what, timeout)
+                .pollInterval(Duration.ofMillis(200))
+                .until(probe::get, condition);
     }
 
     public static void eventually(String what, Duration timeout, BooleanSupplier condition) {
         eventually(what, timeout, condition::getAsBoolean, Boolean::booleanValue);
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(200);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
     }
 
     static String docker(String... args) {

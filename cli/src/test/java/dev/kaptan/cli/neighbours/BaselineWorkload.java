@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -176,16 +177,8 @@ final class BaselineWorkload implements AutoCloseable {
         await(core, JsonNode::isMissingNode);
     }
 
-    private void await(String path, Predicate<JsonNode> done) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
-        JsonNode seen = read(path);
-        while (!done.test(seen)) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError(path + " after " + timeout + " is still " + seen);
-            }
-            Thread.sleep(20);
-            seen = read(path);
-        }
+    private void await(String path, Predicate<JsonNode> done) {
+        Polling.await(path, timeout).until(() -> read(path), done);
     }
 
     private JsonNode read(String path) {

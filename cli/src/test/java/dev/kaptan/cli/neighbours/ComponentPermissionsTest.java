@@ -8,6 +8,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cli.audit.PermissionUsage;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.cli.permissions.ResolvedBinding;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -19,7 +20,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -144,14 +144,8 @@ class ComponentPermissionsTest {
 
     /** Waits for the first request of a component. */
     private static PermissionUsage awaitUse(String component, Path log) throws Exception {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        var permissions = permissions(component, log);
-        while (!permissions.hasRequests()) {
-            assertThat(System.nanoTime()).as("%s asks for nothing", component).isLessThan(end);
-            Thread.sleep(200);
-            permissions = permissions(component, log);
-        }
-        return permissions;
+        return Polling.await("a request by " + component)
+                .until(() -> permissions(component, log), PermissionUsage::hasRequests);
     }
 
     /** The last permissions are used only once the objects are deleted. */
@@ -165,13 +159,8 @@ class ComponentPermissionsTest {
                             .toList();
             assertThat(own).hasSameSizeAs(KAPTAN_ROLES);
             Path log = directory.resolve("logs/audit.log");
-            long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-            List<String> unused = unused(log, own);
-            while (!unused.isEmpty() && System.nanoTime() < end) {
-                Thread.sleep(200);
-                unused = unused(log, own);
-            }
-            assertThat(unused).as("rights that nothing uses").isEmpty();
+            Polling.await("a use of every permission")
+                    .untilAsserted(() -> assertThat(unused(log, own)).isEmpty());
         }
     }
 

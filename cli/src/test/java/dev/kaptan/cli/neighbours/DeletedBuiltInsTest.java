@@ -3,6 +3,7 @@ package dev.kaptan.cli.neighbours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,9 +55,7 @@ class DeletedBuiltInsTest {
 
             for (String path : DELETED) {
                 String before = uids.get(path);
-                while (List.of("", before).contains(uid(user, path))) {
-                    Thread.sleep(100);
-                }
+                Polling.await(path).until(() -> !List.of("", before).contains(uid(user, path)));
             }
 
             assertThat(get(user, STORAGE + "/standard")).contains(DEFAULT);

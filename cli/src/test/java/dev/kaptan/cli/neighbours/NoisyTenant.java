@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -113,15 +114,10 @@ final class NoisyTenant implements AutoCloseable {
 
     /** Waits until an object contains the given text. */
     void await(String path, String text) throws IOException, InterruptedException {
-        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        Response seen = send("GET", path, "application/json", "");
-        while (!seen.text().contains(text)) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError(text + " did not appear in " + seen.text());
-            }
-            Thread.sleep(50);
-            seen = send("GET", path, "application/json", "");
-        }
+        Polling.await(text)
+                .until(
+                        () -> send("GET", path, "application/json", "").text(),
+                        seen -> seen.contains(text));
     }
 
     /** Runs a task many times, several of them concurrently. */

@@ -8,6 +8,7 @@ import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,9 +132,7 @@ class SupervisorTest {
                                 .formatted(trapped));
         var result = new FutureTask<>(supervisor::run);
         Thread.ofPlatform().start(result);
-        while (!Files.exists(trapped)) {
-            Thread.sleep(10);
-        }
+        Polling.await("the trap").until(() -> Files.exists(trapped));
         assertThat(client.stop()).isTrue();
         assertThat(result.get()).isOne();
         assertThat(starts).hasSize(1);

@@ -14,6 +14,7 @@ import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.ParallelWrites;
 import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -134,23 +135,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     /** Polls until the value satisfies the condition. */
     public <T> T eventually(String what, Callable<T> probe, Predicate<T> condition) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        T seen = null;
-        while (System.nanoTime() < end) {
-            try {
-                seen = probe.call();
-                if (condition.test(seen)) {
-                    return seen;
-                }
-                Thread.sleep(20);
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-                break;
-            } catch (Exception failure) {
-                throw new AssertionError(what, failure);
-            }
-        }
-        throw new AssertionError(what + ", but there is " + seen);
+        return Polling.await(what, TIMEOUT).until(probe, condition);
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.kaptan.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,12 +94,12 @@ class ManyClassesTest {
     }
 
     /** Clusters that stay reachable after their class would fill the heap in a long build. */
-    private static void awaitCollection() throws InterruptedException {
-        for (int i = 0; i < 600 && retainedClusters() > 0; i++) {
-            System.gc();
-            Thread.sleep(100);
-        }
-        assertThat(retainedClusters()).as("clusters that nothing lets go").isZero();
+    private static void awaitCollection() {
+        Polling.await("collection of the closed clusters")
+                .until(() -> {
+                    System.gc();
+                    return retainedClusters() == 0;
+                });
     }
 
     private static long retainedClusters() {

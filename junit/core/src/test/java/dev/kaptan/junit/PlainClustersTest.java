@@ -3,6 +3,8 @@ package dev.kaptan.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.Polling;
+
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -75,11 +77,11 @@ class PlainClustersTest {
         try (var cluster = Kaptan.start(new KaptanOptions(0, true))) {
             var closed = closedClient(cluster);
             cluster.client("default");
-            for (int i = 0; i < 600 && closed.get() != null; i++) {
-                System.gc();
-                Thread.sleep(100);
-            }
-            assertThat(closed.get()).isNull();
+            Polling.await("collection of the client")
+                    .until(() -> {
+                        System.gc();
+                        return closed.get() == null;
+                    });
         }
     }
 

@@ -5,7 +5,6 @@ import static dev.kaptan.agent.testing.TestPods.bound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.agent.worker.PodWorkers;
@@ -13,6 +12,7 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Node;
@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Tests the whole agent over HTTP, as API client and as server, with simulated containers. */
@@ -79,14 +80,15 @@ class AgentTest {
     }
 
     private static Pod await(String name, Predicate<Pod> condition) throws Exception {
-        return Eventually.get(
-                SOON,
-                () -> {
-                    var pod = api.pod(name);
-                    return pod != null && pod.getStatus() != null && condition.test(pod)
-                            ? pod
-                            : null;
-                });
+        return Polling.await(SOON)
+                .until(
+                        () -> {
+                            var pod = api.pod(name);
+                            return pod != null && pod.getStatus() != null && condition.test(pod)
+                                    ? pod
+                                    : null;
+                        },
+                        Objects::nonNull);
     }
 
     private static boolean isRunning(Pod pod) {
@@ -121,14 +123,15 @@ class AgentTest {
         assertThat(node.getStatus().getCapacity().get("cpu").toString()).isEqualTo("4");
         assertThat(node.getStatus().getCapacity().get("pods").toString()).isEqualTo("110");
         var lease =
-                Eventually.get(
-                        SOON,
-                        () ->
-                                api.client
-                                        .leases()
-                                        .inNamespace("kube-node-lease")
-                                        .withName(AgentUnderTest.NODE)
-                                        .get());
+                Polling.await(SOON)
+                        .until(
+                                () ->
+                                        api.client
+                                                .leases()
+                                                .inNamespace("kube-node-lease")
+                                                .withName(AgentUnderTest.NODE)
+                                                .get(),
+                                Objects::nonNull);
         assertThat(lease.getSpec().getHolderIdentity()).isEqualTo(AgentUnderTest.NODE);
     }
 
@@ -137,7 +140,7 @@ class AgentTest {
         assertThat(ready(registered).getStatus()).isEqualTo("False");
         assertThat(ready(registered).getMessage())
                 .startsWith("container runtime network not ready: NetworkReady=false");
-        Eventually.isTrue(SOON, () -> ready(api.node()).getStatus().equals("True"));
+        Polling.await(SOON).until(() -> ready(api.node()).getStatus().equals("True"));
     }
 
     @Test
@@ -149,10 +152,10 @@ class AgentTest {
         assertThat(asGateway("/pods").body()).contains("\"name\":\"one\"");
         assertThat(asGateway("/metrics/resource").body()).contains("node_cpu_usage_seconds_total");
         api.delete("one");
-        Eventually.isTrue(SOON, () -> api.pod("one") == null);
-        Eventually.isTrue(
-                SOON,
-                () -> runtime.containers().stream().noneMatch(c -> c.pod().name().equals("one")));
+        Polling.await(SOON).until(() -> api.pod("one") == null);
+        Polling.await(SOON)
+                .until(() ->
+                        runtime.containers().stream().noneMatch(c -> c.pod().name().equals("one")));
     }
 
     /** There may be thousands of finished Pods. */
@@ -168,9 +171,9 @@ class AgentTest {
                 .filter(each -> each.pod().name().equals("job"))
                 .forEach(each -> runtime.end(each.id(), 0, ContainerState.ExitCause.ENDED));
         await("job", each -> "Succeeded".equals(each.getStatus().getPhase()));
-        Eventually.isTrue(SOON, () -> !workers.resync(uid));
+        Polling.await(SOON).until(() -> !workers.resync(uid));
         api.delete("job");
-        Eventually.isTrue(SOON, () -> api.pod("job") == null);
+        Polling.await(SOON).until(() -> api.pod("job") == null);
     }
 
     @Test
@@ -282,8 +285,8 @@ class AgentTest {
         assertThat(containersOf(name)).as("it went on").containsExactly(container);
 
         Files.delete(manifests.resolve("web.yaml"));
-        Eventually.isTrue(SOON, () -> api.pod(name) == null);
-        Eventually.isTrue(SOON, () -> containersOf(name).isEmpty());
+        Polling.await(SOON).until(() -> api.pod(name) == null);
+        Polling.await(SOON).until(() -> containersOf(name).isEmpty());
     }
 
     private static Pod annotated(String name, String key, String value) {
@@ -303,7 +306,7 @@ class AgentTest {
         await("other", AgentTest::isRunning);
         api.create(
                 annotated("mirror", "kubernetes.io/config.mirror", foreign.getParent().toString()));
-        Eventually.isTrue(SOON, () -> api.pod("mirror") == null);
+        Polling.await(SOON).until(() -> api.pod("mirror") == null);
         assertThat(foreign).exists();
 
         api.create(annotated("file", "kubernetes.io/config.source", "file"));
@@ -386,14 +389,16 @@ class AgentTest {
         await("keeps", AgentTest::isRunning);
         var labels = "{namespace=\"default\",persistentvolumeclaim=\"rows\"} ";
         var metrics =
-                Eventually.get(
-                        SOON,
-                        () -> {
-                            var text = body("/metrics");
-                            return text.contains("kubelet_volume_stats_capacity_bytes" + labels)
-                                    ? text
-                                    : null;
-                        });
+                Polling.await(SOON)
+                        .until(
+                                () -> {
+                                    var text = body("/metrics");
+                                    return text.contains(
+                                                    "kubelet_volume_stats_capacity_bytes" + labels)
+                                            ? text
+                                            : null;
+                                },
+                                Objects::nonNull);
         for (var figure :
                 List.of("available_bytes", "used_bytes", "inodes", "inodes_free", "inodes_used")) {
             assertThat(metrics).contains("kubelet_volume_stats_" + figure + labels);

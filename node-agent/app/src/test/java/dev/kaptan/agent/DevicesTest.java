@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.device.TestResourceClaims;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.dra.driver.FakeDraDriver;
@@ -14,6 +13,7 @@ import dev.kaptan.dra.driver.FakeDraService;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -102,12 +103,13 @@ class DevicesTest {
     }
 
     private Pod await(String name, Predicate<Pod> condition) throws Exception {
-        return Eventually.get(
-                SOON,
-                () -> {
-                    var pod = api.pod(name);
-                    return pod != null && condition.test(pod) ? pod : null;
-                });
+        return Polling.await(SOON)
+                .until(
+                        () -> {
+                            var pod = api.pod(name);
+                            return pod != null && condition.test(pod) ? pod : null;
+                        },
+                        Objects::nonNull);
     }
 
     private void awaitRunning(String name) throws Exception {
@@ -123,7 +125,7 @@ class DevicesTest {
     void podGetsItsDeviceWhenTheAgentRestartsDuringPreparation() throws Exception {
         devices.hangOn("claim-of-slow");
         pod("slow");
-        Eventually.isTrue(SOON, () -> devices.calls().contains("prepare claim-of-slow"));
+        Polling.await(SOON).until(() -> devices.calls().contains("prepare claim-of-slow"));
         pod("quick");
         awaitRunning("quick");
         assertThat(started).doesNotContainKey("slow");
@@ -139,7 +141,7 @@ class DevicesTest {
         for (var name : List.of("slow", "quick")) {
             api.delete(name);
         }
-        Eventually.isTrue(SOON, () -> api.pod("slow") == null && api.pod("quick") == null);
+        Polling.await(SOON).until(() -> api.pod("slow") == null && api.pod("quick") == null);
         assertThat(devices.calls())
                 .containsOnlyOnce("unprepare claim-of-quick")
                 .containsOnlyOnce("unprepare claim-of-slow");
@@ -150,9 +152,8 @@ class DevicesTest {
     void reportsDriverErrorsOnThePod() throws Exception {
         devices.failWith("it burns");
         pod("unlucky");
-        Eventually.isTrue(
-                SOON,
-                () ->
+        Polling.await(SOON)
+                .until(() ->
                         api.messages("FailedPrepareDynamicResources")
                                 .contains(
                                         "Failed to prepare dynamic resources: prepare dynamic"

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.eviction.EvictionManager;
 import dev.kaptan.agent.eviction.PendingEvictions;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -70,13 +70,13 @@ class DiskFailuresTest {
     }
 
     private PodStatus awaitPhase(String name, String phase) throws InterruptedException {
-        Eventually.isTrue(SOON, () -> phase.equals(api.pod(name).getStatus().getPhase()));
+        Polling.await(SOON).until(() -> phase.equals(api.pod(name).getStatus().getPhase()));
         return api.pod(name).getStatus();
     }
 
     private void awaitEvent(String reason, String part) throws InterruptedException {
-        Eventually.isTrue(
-                SOON, () -> api.messages(reason).stream().anyMatch(text -> text.contains(part)));
+        Polling.await(SOON)
+                .until(() -> api.messages(reason).stream().anyMatch(text -> text.contains(part)));
     }
 
     private void endContainer() {
@@ -84,9 +84,8 @@ class DiskFailuresTest {
     }
 
     private void awaitRestart(String name) throws InterruptedException {
-        Eventually.isTrue(
-                SOON,
-                () ->
+        Polling.await(SOON)
+                .until(() ->
                         api.pod(name)
                                         .getStatus()
                                         .getContainerStatuses()
@@ -167,9 +166,12 @@ class DiskFailuresTest {
         Files.createDirectory(hosts);
         endContainer();
         awaitEvent("Failed", hosts.toString());
-        Eventually.isTrue(
-                SOON,
-                () -> api.pod("web").getStatus().toString().contains("CreateContainerConfigError"));
+        Polling.await(SOON)
+                .until(() ->
+                        api.pod("web")
+                                .getStatus()
+                                .toString()
+                                .contains("CreateContainerConfigError"));
     }
 
     /** The second agent requires more free space than any disk has. */

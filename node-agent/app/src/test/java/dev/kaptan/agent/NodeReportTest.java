@@ -3,11 +3,11 @@ package dev.kaptan.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 
 /** Tests the node status that a restarted agent reports. */
 class NodeReportTest {
@@ -33,14 +34,14 @@ class NodeReportTest {
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
         try (var api = new TestApiServer()) {
             try (var first = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
-                Eventually.get(SOON, api::node);
+                Polling.await(SOON).until(api::node, Objects::nonNull);
                 assertThat(first.url("/")).isNotEmpty();
             }
             api.updateStatus(reportedLongAgo(api.node()));
             api.server.failNext("PUT", "/status", 500);
             api.server.failNext("PUT", "/status", 500);
             try (var second = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime)) {
-                Eventually.isTrue(SOON, () -> !heartbeat(api).equals(LONG_AGO));
+                Polling.await(SOON).until(() -> !heartbeat(api).equals(LONG_AGO));
                 assertThat(api.server.pendingInjectedErrors()).isZero();
                 assertThat(second.url("/")).isNotEmpty();
             }

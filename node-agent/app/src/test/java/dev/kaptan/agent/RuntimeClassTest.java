@@ -5,11 +5,11 @@ import static dev.kaptan.agent.testing.TestPods.bound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -58,9 +58,8 @@ class RuntimeClassTest {
                     target: {apiVersion: v1, kind: Node, name: %s}
                     """
                             .formatted(AgentUnderTest.NODE));
-            Eventually.isTrue(
-                    SOON,
-                    () ->
+            Polling.await(SOON)
+                    .until(() ->
                             api.messages("FailedCreatePodSandBox")
                                     .contains(
                                             "Failed to create pod sandbox:"
@@ -68,8 +67,8 @@ class RuntimeClassTest {
                                                     + " found"));
             assertThat(runtime.sandboxes()).isEmpty();
             api.create(CLASS);
-            Eventually.isTrue(
-                    SOON, () -> "Running".equals(api.pod("apart").getStatus().getPhase()));
+            Polling.await(SOON)
+                    .until(() -> "Running".equals(api.pod("apart").getStatus().getPhase()));
         }
     }
 

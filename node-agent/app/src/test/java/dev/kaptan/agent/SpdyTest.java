@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.SpdyTestClient;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
@@ -16,6 +15,7 @@ import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,7 +64,7 @@ class SpdyTest {
         agent = AgentUnderTest.start(api, directory.resolve("data"), pki, runtime);
         AgentUnderTest.assignPodCidr(api);
         api.create(TestPods.bound("box", "busybox:1.36"));
-        Eventually.isTrue(SOON, SpdyTest::runs);
+        Polling.await(SOON).until(SpdyTest::runs);
     }
 
     private static boolean runs() {

@@ -7,6 +7,7 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
 import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.testing.Polling;
 
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -369,7 +370,7 @@ public abstract class ContainerRuntimeContract {
         String id = running(TestCommands.GREETS_THEN_WAITS);
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        Eventually.within(TIMEOUT, "first line", () -> log.stdout().equals("hello\n"));
+        Polling.await("first line", TIMEOUT).until(() -> log.stdout().equals("hello\n"));
         assertThat(follower.isDone()).isFalse();
         runtime.stopContainer(id, Duration.ofSeconds(10));
         follower.awaitEnd(TIMEOUT);
@@ -391,7 +392,7 @@ public abstract class ContainerRuntimeContract {
     @Test
     void reportsUsageOnlyForRunningContainers() throws InterruptedException {
         String id = running(TestCommands.FOREVER);
-        Eventually.within(TIMEOUT, "usage", () -> runtime.usage(id) != null);
+        Polling.await("usage", TIMEOUT).until(() -> runtime.usage(id) != null);
         assertThat(runtime.usage(id).memoryWorkingSetBytes()).isPositive();
         runtime.stopContainer(id, Duration.ZERO);
         assertThat(runtime.usage(id)).isNull();
@@ -402,9 +403,9 @@ public abstract class ContainerRuntimeContract {
     void notifiesOfChangesUntilClosed() throws InterruptedException {
         Set<String> hints = ConcurrentHashMap.newKeySet();
         Subscription subscription = runtime.onChange(hints::add);
-        Eventually.within(TIMEOUT, "hint to relist everything", () -> hints.contains(""));
+        Polling.await("hint to relist everything", TIMEOUT).until(() -> hints.contains(""));
         String id = running(TestCommands.EXITS_WITH_3);
-        Eventually.within(TIMEOUT, "hint at the container", () -> hints.contains(id));
+        Polling.await("hint at the container", TIMEOUT).until(() -> hints.contains(id));
         awaitExit(id); // engines are not required to remove running containers
         subscription.close();
         hints.clear();
@@ -441,12 +442,12 @@ public abstract class ContainerRuntimeContract {
     }
 
     private ContainerState.Exited awaitExit(String id) throws InterruptedException {
-        Eventually.within(TIMEOUT, "end", () -> state(id) instanceof ContainerState.Exited);
+        Polling.await("end", TIMEOUT).until(() -> state(id) instanceof ContainerState.Exited);
         return (ContainerState.Exited) state(id);
     }
 
     private void awaitLog(String id, String text) throws InterruptedException {
-        Eventually.within(TIMEOUT, text, () -> logUnchecked(id).contains(text));
+        Polling.await(text, TIMEOUT).until(() -> logUnchecked(id).contains(text));
     }
 
     private String logUnchecked(String id) {

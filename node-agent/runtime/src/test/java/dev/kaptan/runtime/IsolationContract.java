@@ -11,6 +11,7 @@ import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.tar.TarReader;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,10 +69,8 @@ public abstract class IsolationContract {
         var busy = TestSpecs.container(pod, image, List.of("sh", "-c", "while :; do :; done"));
         String id =
                 running(TestSpecs.with(busy, new ContainerResources(100, 5_000, 100_000, 0, 300)));
-        Eventually.within(
-                TIMEOUT,
-                "throttled periods, and the interface of the Pod",
-                () ->
+        Polling.await("throttled periods, and the interface of the Pod", TIMEOUT)
+                .until(() ->
                         runtime.details(id) instanceof ExtendedContainerStats details
                                 && details.throttling() != null
                                 && details.throttling().throttledPeriods() > 0
@@ -109,15 +108,13 @@ public abstract class IsolationContract {
         assertThat(runtime.imagesInUse()).contains(image.id());
         assertThat(runtime.imageDirectory()).isNotNull().isDirectory();
         sh(id, "dd if=/dev/zero of=/file bs=1M count=3");
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (runtime.diskUsage(id) < 3 << 20 && System.nanoTime() < deadline) {
-            Thread.sleep(100); // some engines count every few seconds
-        }
+        // Some engines measure only every few seconds.
+        Polling.await("the disk usage", TIMEOUT).until(() -> runtime.diskUsage(id) >= 3 << 20);
         assertThat(runtime.diskUsage(id)).isBetween(3L << 20, 4L << 20);
         assertThat(runtime.diskUsage("f".repeat(64))).isNull();
         if (Files.isReadable(runtime.imageDirectory())) {
             sh(id, "mkdir /many && for i in $(seq 50); do touch /many/$i; done");
-            Eventually.within(TIMEOUT, "its files", () -> runtime.diskFiles(id) > 50);
+            Polling.await("its files", TIMEOUT).until(() -> runtime.diskFiles(id) > 50);
         }
         assertThat(runtime.diskFiles("f".repeat(64))).isNull();
     }
@@ -431,10 +428,10 @@ public abstract class IsolationContract {
     void reapsOrphansInASharedProcessNamespace() throws InterruptedException {
         String id = start(run(true), named("orphans"));
         sh(id, "(sleep 0.2 &) ; true");
-        Eventually.within(
-                TIMEOUT, "the orphan's end", () -> !sh(id, "ps -o args").contains("sleep 0.2"));
+        Polling.await("the orphan's end", TIMEOUT)
+                .until(() -> !sh(id, "ps -o args").contains("sleep 0.2"));
         // The container's own shell repeatedly has a short-lived zombie.
-        Eventually.within(TIMEOUT, "no zombie", () -> !sh(id, "ps -o stat,comm").contains("Z"));
+        Polling.await("no zombie", TIMEOUT).until(() -> !sh(id, "ps -o stat,comm").contains("Z"));
     }
 
     @Test
@@ -458,7 +455,7 @@ public abstract class IsolationContract {
                         ContainerRuntimeException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC_TIMEOUT))
                 .hasMessage("command [sleep, 1234] timed out after 300ms");
-        Eventually.within(TIMEOUT, "its end", () -> !sh(id, "ps").contains("sleep 1234"));
+        Polling.await("its end", TIMEOUT).until(() -> !sh(id, "ps").contains("sleep 1234"));
     }
 
     @Test
@@ -508,7 +505,7 @@ public abstract class IsolationContract {
     }
 
     private Exited awaitExit(String id) throws InterruptedException {
-        Eventually.within(TIMEOUT, "end", () -> runtime.container(id).state() instanceof Exited);
+        Polling.await("end", TIMEOUT).until(() -> runtime.container(id).state() instanceof Exited);
         return (Exited) runtime.container(id).state();
     }
 }

@@ -3,6 +3,8 @@ package dev.kaptan.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,8 @@ public abstract class MultiNodeContract {
             other.updatePodCidr(neighbour.podCidr());
             TestServers.start(runtime, SandboxSpec.plain(TestSpecs.pod("web"), 0), TestServers.WEB);
             String address = runtime.sandboxes().getFirst().ip();
-            Eventually.within(
-                    TIMEOUT, "host reaches pod", () -> TestServers.connects(address, 8080));
+            Polling.await("host reaches pod", TIMEOUT)
+                    .until(() -> TestServers.connects(address, 8080));
             String client =
                     TestServers.start(
                             other,
@@ -117,7 +119,7 @@ public abstract class MultiNodeContract {
         runtime.updatePodCidr(node.podCidr());
         int port = TestServers.freePort();
         TestServers.start(runtime, publishing("ports", port), TestServers.WEB);
-        Eventually.within(TIMEOUT, "host port", () -> TestServers.connects("127.0.0.1", port));
+        Polling.await("host port", TIMEOUT).until(() -> TestServers.connects("127.0.0.1", port));
         assertThatThrownBy(() -> runtime.runSandbox(publishing("clash", port)))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("port is already allocated");

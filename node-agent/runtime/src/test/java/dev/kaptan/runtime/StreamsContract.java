@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,10 +113,8 @@ public abstract class StreamsContract {
     @Test
     void rejectsAttachingToAnExitedContainer() throws Exception {
         String id = running(spec(List.of("true")));
-        Eventually.within(
-                TIMEOUT,
-                "the end of a container",
-                () -> runtime.container(id).state() instanceof ContainerState.Exited);
+        Polling.await("the end of a container", TIMEOUT)
+                .until(() -> runtime.container(id).state() instanceof ContainerState.Exited);
         assertThatThrownBy(() -> runtime.openAttach(id, new StreamOptions(true, true, true, false)))
                 .isInstanceOf(ContainerRuntimeException.class);
     }
@@ -128,10 +128,8 @@ public abstract class StreamsContract {
             session.stdin().write("go\n".getBytes(UTF_8));
             assertThat(text(session.stdout())).contains("22 99");
         }
-        Eventually.within(
-                TIMEOUT,
-                "end",
-                () -> runtime.container(id).state() instanceof ContainerState.Exited);
+        Polling.await("end", TIMEOUT)
+                .until(() -> runtime.container(id).state() instanceof ContainerState.Exited);
         var log = new CollectingLogSink();
         runtime.readLogs(id, LogOptions.all(), log);
         assertThat(log.stdout()).contains("22 99");
@@ -162,8 +160,8 @@ public abstract class StreamsContract {
         String id = running(spec(List.of("sh", "-c", "echo out; echo err >&2; sleep 100")));
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        Eventually.within(
-                TIMEOUT, "both", () -> log.stdout().length() + log.stderr().length() == 8);
+        Polling.await("both", TIMEOUT)
+                .until(() -> log.stdout().length() + log.stderr().length() == 8);
         assertThat(log.stdout()).isEqualTo("out\n");
         assertThat(log.stderr()).isEqualTo("err\n");
         follower.interrupt();
@@ -179,10 +177,8 @@ public abstract class StreamsContract {
                                         "sh",
                                         "-c",
                                         "for i in 1 2 3 4 5; do echo $i; sleep 0.1; done")));
-        Eventually.within(
-                TIMEOUT,
-                "end",
-                () -> runtime.container(id).state() instanceof ContainerState.Exited);
+        Polling.await("end", TIMEOUT)
+                .until(() -> runtime.container(id).state() instanceof ContainerState.Exited);
         var stamped = new CollectingLogSink();
         runtime.readLogs(id, new LogOptions(false, true, null, null, null), stamped);
         Instant third = Instant.parse(stamped.stdout().lines().toList().get(2).split(" ")[0]);
@@ -218,10 +214,8 @@ public abstract class StreamsContract {
     void reachesAServerThatOnlyThePodCanReach() throws Exception {
         String id = running(spec(List.of("httpd", "-f", "-p", "127.0.0.1:80", "-h", "/etc")));
         String sandbox = runtime.container(id).sandboxId();
-        Eventually.within(
-                TIMEOUT,
-                "the page of a server",
-                () -> {
+        Polling.await("the page of a server", TIMEOUT)
+                .until(() -> {
                     try (PortConnection connection = runtime.openPort(sandbox, 80)) {
                         connection.out().write("GET /group HTTP/1.0\r\n\r\n".getBytes(UTF_8));
                         return text(connection.in()).contains("root:");
@@ -235,7 +229,7 @@ public abstract class StreamsContract {
     void streamsDataLargerThanAnyBufferThroughAPort() throws Exception {
         String id = running(spec(ECHO));
         byte[] much = "0123456789abcdef".repeat(64 * 1024).getBytes(UTF_8);
-        Eventually.within(TIMEOUT, "a server", () -> respondsOn(id, 80, much));
+        Polling.await("a server", TIMEOUT).until(() -> respondsOn(id, 80, much));
     }
 
     private boolean respondsOn(String id, int port, byte[] request) {
@@ -262,10 +256,8 @@ public abstract class StreamsContract {
         String id = running(spec(List.of("nc", "-l", "-p", "80", "-e", "wc", "-c")));
         String sandbox = runtime.container(id).sandboxId();
         var response = new AtomicReference<>("");
-        Eventually.within(
-                TIMEOUT,
-                "the answer of a server",
-                () -> {
+        Polling.await("the answer of a server", TIMEOUT)
+                .until(() -> {
                     try (PortConnection connection = runtime.openPort(sandbox, 80)) {
                         connection.out().write("12345".getBytes(UTF_8));
                         connection.out().close();
@@ -302,11 +294,9 @@ public abstract class StreamsContract {
     @Test
     void closesTheConnectionOnTheServerSideToo() throws Exception {
         String id = running(spec(ECHO));
-        Eventually.within(TIMEOUT, "a server", () -> respondsOn(id, 80, "hello".getBytes(UTF_8)));
-        Eventually.within(
-                TIMEOUT,
-                "the end of all connections",
-                () -> {
+        Polling.await("a server", TIMEOUT).until(() -> respondsOn(id, 80, "hello".getBytes(UTF_8)));
+        Polling.await("the end of all connections", TIMEOUT)
+                .until(() -> {
                     var served = List.of("sh", "-c", "ps | grep -c '[0-9] cat$'");
                     var left = runtime.exec(id, served, TIMEOUT);
                     return new String(left.stdout(), UTF_8).strip().equals("0");

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -127,20 +129,19 @@ class DurabilityIT {
     private static long awaitRevision(ManagedChannel channel, Process process)
             throws InterruptedException {
         var probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
-        for (int attempt = 0; attempt < 600; attempt++) {
-            assertThat(process.isAlive()).as("the service runs").isTrue();
-            try {
-                return KVGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(5, TimeUnit.SECONDS)
-                        .range(probe)
-                        .getHeader()
-                        .getRevision();
-            } catch (StatusRuntimeException notYet) {
-                channel.resetConnectBackoff();
-                Thread.sleep(100);
-            }
-        }
-        throw new AssertionError("the service does not answer within a minute");
+        return Polling.await("the service")
+                .failFast("the service exited", () -> !process.isAlive())
+                .ignoreException(StatusRuntimeException.class)
+                .until(
+                        () -> {
+                            channel.resetConnectBackoff();
+                            return KVGrpc.newBlockingStub(channel)
+                                    .withDeadlineAfter(5, TimeUnit.SECONDS)
+                                    .range(probe)
+                                    .getHeader()
+                                    .getRevision();
+                        },
+                        Objects::nonNull);
     }
 
     private Process start(int port) throws IOException {

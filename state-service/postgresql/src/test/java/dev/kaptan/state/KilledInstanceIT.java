@@ -9,6 +9,7 @@ import dev.kaptan.etcd.api.PutRequest;
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.state.postgres.NeedsPostgres;
 import dev.kaptan.state.postgres.PostgresServer;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -104,27 +105,21 @@ class KilledInstanceIT {
     }
 
     private void awaitWrites(int count) throws InterruptedException {
-        for (int wait = 0; wait < 3_000 && acknowledged.size() < count; wait++) {
-            Thread.sleep(20);
-        }
+        Polling.await(count + " writes").until(() -> acknowledged.size() >= count);
         assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(count);
     }
 
     private static void awaitReady(InstanceProcess instance) throws InterruptedException {
         var probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
-        for (int attempt = 0; attempt < 600; attempt++) {
-            assertThat(instance.process.isAlive()).as("the service runs").isTrue();
-            try {
-                KVGrpc.newBlockingStub(instance.channel)
-                        .withDeadlineAfter(5, TimeUnit.SECONDS)
-                        .range(probe);
-                return;
-            } catch (StatusRuntimeException notYet) {
-                instance.channel.resetConnectBackoff();
-                Thread.sleep(100);
-            }
-        }
-        throw new AssertionError("the service does not answer within a minute");
+        Polling.await("the service")
+                .failFast("the service exited", () -> !instance.process.isAlive())
+                .ignoreException(StatusRuntimeException.class)
+                .untilAsserted(() -> {
+                    instance.channel.resetConnectBackoff();
+                    KVGrpc.newBlockingStub(instance.channel)
+                            .withDeadlineAfter(5, TimeUnit.SECONDS)
+                            .range(probe);
+                });
     }
 
     private InstanceProcess start(String name) throws IOException {

@@ -2,15 +2,14 @@ package dev.kaptan.gateway.etcd;
 
 import dev.kaptan.gateway.FreePorts;
 import dev.kaptan.gateway.TestPki;
+import dev.kaptan.testing.Polling;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -139,16 +138,10 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     private void awaitPort(Process started) throws IOException {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (System.nanoTime() < end && started.isAlive()) {
-            try (var socket = new Socket()) {
-                socket.connect(new InetSocketAddress("127.0.0.1", clientPort), 200);
-                return;
-            } catch (IOException e) {
-                java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
-            }
-        }
-        throw new IOException("etcd did not start, see " + data.resolveSibling("etcd.log"));
+        Polling.await("etcd, which logs to " + data.resolveSibling("etcd.log"))
+                .failFast("etcd exited", () -> !started.isAlive())
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> new Socket("127.0.0.1", clientPort).close());
     }
 
     @Override

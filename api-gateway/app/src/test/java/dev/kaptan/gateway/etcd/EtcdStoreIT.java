@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.etcd.api.CompactionRequest;
 import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.testing.Polling;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -83,19 +84,10 @@ class EtcdStoreIT {
     }
 
     /** Calls fail immediately if a restart takes longer than they wait for a connection. */
-    private void awaitAvailable() throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (true) {
-            try {
-                store.currentRevision();
-                return;
-            } catch (StoreException e) {
-                if (System.nanoTime() > end) {
-                    throw e;
-                }
-                Thread.sleep(50);
-            }
-        }
+    private void awaitAvailable() {
+        Polling.await("the store")
+                .ignoreExceptionsInstanceOf(StoreException.class)
+                .untilAsserted(store::currentRevision);
     }
 
     @Test

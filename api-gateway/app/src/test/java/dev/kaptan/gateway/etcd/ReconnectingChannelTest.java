@@ -2,6 +2,8 @@ package dev.kaptan.gateway.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Polling;
+
 import io.grpc.ConnectivityState;
 
 import org.junit.jupiter.api.Test;
@@ -51,9 +53,8 @@ class ReconnectingChannelTest {
             var uris = List.of(URI.create("http://127.0.0.1:" + gone.getLocalPort()), other.uri());
             var channel = ReconnectingChannel.of(new EtcdEndpoints(uris, null), executor).channel();
             try {
-                while (channel.getState(true) != ConnectivityState.READY) {
-                    Thread.sleep(20);
-                }
+                Polling.await("the connection")
+                        .until(() -> channel.getState(true) == ConnectivityState.READY);
             } finally {
                 channel.shutdownNow();
             }

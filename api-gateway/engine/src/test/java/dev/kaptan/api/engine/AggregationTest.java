@@ -11,6 +11,7 @@ import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,12 +121,8 @@ class AggregationTest {
         await(() -> Json.text(condition(), "reason").equals(reason));
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(end);
-            Thread.sleep(5);
-        }
+    private static void await(BooleanSupplier condition) {
+        Polling.await("the condition").until(condition::getAsBoolean);
     }
 
     private JsonNode discovered(String group) {

@@ -10,6 +10,7 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -105,9 +107,7 @@ class FlowRulesTest {
     @Test
     @Timeout(60)
     void kubectlShowsWhetherALevelIsMissing() throws InterruptedException {
-        while (!missingLevels().equals(Set.of("False"))) {
-            Thread.sleep(50);
-        }
+        Polling.await("all levels").until(() -> missingLevels().equals(Set.of("False")));
         server.post(
                 SCHEMAS,
                 """
@@ -137,17 +137,17 @@ class FlowRulesTest {
                 .collect(Collectors.toSet());
     }
 
-    private static ObjectNode awaitCondition(String schema, String reason)
-            throws InterruptedException {
-        while (true) {
-            for (ObjectNode each :
-                    Json.objectsAt(server.get(SCHEMAS + schema), "status", "conditions")) {
-                if (each.path("reason").asString().equals(reason)) {
-                    return each;
-                }
-            }
-            Thread.sleep(50);
-        }
+    private static ObjectNode awaitCondition(String schema, String reason) {
+        return Polling.await(reason)
+                .until(
+                        () ->
+                                Json.objectsAt(server.get(SCHEMAS + schema), "status", "conditions")
+                                        .stream()
+                                        .filter(each ->
+                                                each.path("reason").asString().equals(reason))
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private static int precedence(TestServer server, String schema) {

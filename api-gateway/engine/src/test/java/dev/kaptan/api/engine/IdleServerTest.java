@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,9 +47,9 @@ class IdleServerTest {
         try (var cluster = new TestServer(clock, new InMemoryKeyValueStore(clock), admission)) {
             int all = cluster.get(LEVELS).path("items").size();
             cluster.delete(LEVELS);
-            while (cluster.get(LEVELS).path("items").size() < all) {
-                Thread.sleep(100); // the server syncs the endpoints before it recreates these
-            }
+            // The server syncs the endpoints before it recreates these.
+            Polling.await("the levels")
+                    .until(() -> cluster.get(LEVELS).path("items").size() >= all);
         }
         assertThat(updated).doesNotContain("endpoints", "endpointslices");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,10 +76,12 @@ class ServiceTest {
         cluster.delete(SERVICES + "/kubernetes");
         cluster.delete("/api/v1/namespaces/default/endpoints/kubernetes");
 
-        while (cluster.get(SERVICES).path("items").isEmpty()
-                || cluster.get("/api/v1/namespaces/default/endpoints").path("items").isEmpty()) {
-            Thread.sleep(100);
-        }
+        Polling.await("the Service and its Endpoints")
+                .until(() ->
+                        !cluster.get(SERVICES).path("items").isEmpty()
+                                && !cluster.get("/api/v1/namespaces/default/endpoints")
+                                        .path("items")
+                                        .isEmpty());
         var again = cluster.get(SERVICES + "/kubernetes");
         assertThat(Json.text(again, "metadata", "uid")).isNotEqualTo(first);
         assertThat(Json.text(again, "spec", "clusterIP")).isEqualTo("10.96.0.1");
@@ -95,9 +98,8 @@ class ServiceTest {
             assertThat(names).contains("catch-all", "exempt");
             cluster.delete(path + kind);
 
-            while (cluster.get(path + kind).path("items").size() < before.size()) {
-                Thread.sleep(100);
-            }
+            Polling.await(kind)
+                    .until(() -> cluster.get(path + kind).path("items").size() >= before.size());
             assertThat(uids(cluster.get(path + kind).path("items")))
                     .doesNotContainAnyElementsOf(uids(before));
         }

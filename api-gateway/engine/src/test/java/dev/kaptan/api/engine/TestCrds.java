@@ -5,10 +5,10 @@ import static dev.kaptan.api.engine.TestServer.call;
 import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.testing.Polling;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** Creates CustomResourceDefinitions for tests and waits for their state. */
@@ -88,13 +88,7 @@ final class TestCrds {
 
     /** Waits until a GET returns the given status code. */
     void awaitCode(String path, int code) {
-        long end = System.nanoTime() + TIMEOUT_NANOS;
-        while (codeOf(path) != code) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError(path + " still answers " + codeOf(path));
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        Polling.await(path).until(() -> codeOf(path), actual -> actual == code);
     }
 
     int codeOf(String path) {

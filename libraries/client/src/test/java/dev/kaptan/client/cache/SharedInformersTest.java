@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -202,9 +203,7 @@ class SharedInformersTest {
                                 "\"resourceVersion\":\"10\"",
                                 "\"resourceVersion\":\"10\",\"continue\":\"next/+=\"");
         informers.start();
-        while (requests.size() < 2) {
-            Thread.sleep(5);
-        }
+        Polling.await("the second request").until(() -> requests.size() >= 2);
         list = list("10", item("b", "6"));
         assertThat(informers.awaitSync(Duration.ofSeconds(30))).isTrue();
         assertThat(informers.of(ConfigMap.class).store().size()).isEqualTo(2);
@@ -231,9 +230,7 @@ class SharedInformersTest {
     void closingEndsTheWatchAtTheServer() throws Exception {
         informers.start();
         assertThat(informers.awaitSync(Duration.ofSeconds(30))).isTrue();
-        while (requests.size() < 2) {
-            Thread.sleep(5);
-        }
+        Polling.await("the second request").until(() -> requests.size() >= 2);
         informers.close();
         // A server detects a disconnected client only on write; the third write fails at the
         // latest.

@@ -3,6 +3,8 @@ package dev.kaptan.service.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.Polling;
+
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
 @Timeout(120)
@@ -47,22 +50,29 @@ class SecondaryAddressListenerTest {
     }
 
     private static String awaitResponse(int port) throws IOException, InterruptedException {
-        while (true) {
-            try (var socket = new Socket(SECOND, port)) {
-                socket.getOutputStream()
-                        .write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            } catch (ConnectException e) {
-                Thread.sleep(20);
-            }
-        }
+        return Polling.await("a response")
+                .ignoreException(ConnectException.class)
+                .until(
+                        () -> {
+                            try (var socket = new Socket(SECOND, port)) {
+                                socket.getOutputStream()
+                                        .write(
+                                                "GET / HTTP/1.0\r\n\r\n"
+                                                        .getBytes(StandardCharsets.UTF_8));
+                                return new String(
+                                        socket.getInputStream().readAllBytes(),
+                                        StandardCharsets.UTF_8);
+                            }
+                        },
+                        Objects::nonNull);
     }
 
     /** The JDK releases the socket when the accepting thread has noticed the close. */
     private static void awaitRejection(int port) throws IOException, InterruptedException {
-        while (true) {
-            new Socket(SECOND, port).close();
-            Thread.sleep(20);
-        }
+        Polling.await("a refused connection")
+                .until(() -> {
+                    new Socket(SECOND, port).close();
+                    return false;
+                });
     }
 }

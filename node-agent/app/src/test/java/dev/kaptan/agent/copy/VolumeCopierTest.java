@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.agent.copy.VolumeCopier.BusyException;
 import dev.kaptan.agent.copy.VolumeCopier.DirectoryRef;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.volume.VolumeDirectoryStore;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -65,9 +66,8 @@ class VolumeCopierTest {
     }
 
     private void copy(DirectoryRef from, DirectoryRef to) throws InterruptedException {
-        Eventually.isTrue(
-                SOON,
-                () -> {
+        Polling.await(SOON)
+                .until(() -> {
                     try {
                         return copies.ensureCopied(from, to);
                     } catch (IOException e) {
@@ -129,17 +129,18 @@ class VolumeCopierTest {
         shortOfDisk = () -> true;
         assertThat(copies.ensureCopied(volume("pvc-1"), snapshot("s"))).isFalse();
         var failure =
-                Eventually.get(
-                        SOON,
-                        () -> {
-                            try {
-                                return copies.ensureCopied(volume("pvc-1"), snapshot("s"))
-                                        ? ""
-                                        : null;
-                            } catch (IOException e) {
-                                return e.getMessage();
-                            }
-                        });
+                Polling.await(SOON)
+                        .until(
+                                () -> {
+                                    try {
+                                        return copies.ensureCopied(volume("pvc-1"), snapshot("s"))
+                                                ? ""
+                                                : null;
+                                    } catch (IOException e) {
+                                        return e.getMessage();
+                                    }
+                                },
+                                Objects::nonNull);
         assertThat(failure).startsWith("no space left for the copy");
         assertThat(data.resolve("snapshots/.unfinished")).isEmptyDirectory();
         shortOfDisk = () -> false;
@@ -171,9 +172,8 @@ class VolumeCopierTest {
         assertThatThrownBy(() -> copies.remove(snapshot("s")))
                 .hasMessageContaining("being created");
         latch.countDown();
-        Eventually.isTrue(
-                SOON,
-                () -> {
+        Polling.await(SOON)
+                .until(() -> {
                     try {
                         copies.remove(snapshot("s"));
                         return true;

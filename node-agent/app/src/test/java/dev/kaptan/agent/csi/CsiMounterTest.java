@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.agent.stats.VolumeStats;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.volume.CsiVolumeNames;
 import dev.kaptan.csi.api.Csi.NodeExpandVolumeRequest;
@@ -15,6 +14,7 @@ import dev.kaptan.csi.api.Csi.NodeUnpublishVolumeRequest;
 import dev.kaptan.csi.api.Csi.NodeUnstageVolumeRequest;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
 import dev.kaptan.service.Sha256;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -194,7 +194,7 @@ class CsiMounterTest {
                         .start(() ->
                                 assertThatThrownBy(
                                         () -> volumes.stats(volumes.path(TestPods.UID, "pv-h"))));
-        Eventually.isTrue(SOON, () -> count(NodeGetVolumeStatsRequest.class) == 2);
+        Polling.await(SOON).until(() -> count(NodeGetVolumeStatsRequest.class) == 2);
         volumes.release(TestPods.UID);
         assertThat(leftovers()).as("the question keeps nothing from being given back").isEmpty();
         hanging.interrupt();
@@ -297,7 +297,7 @@ class CsiMounterTest {
                                 // simulates agent shutdown
                             }
                         });
-        Eventually.isTrue(SOON, () -> count(NodeStageVolumeRequest.class) > 0);
+        Polling.await(SOON).until(() -> count(NodeStageVolumeRequest.class) > 0);
         var free = volume("h");
         free.getSpec().getCsi().setDriver("other.example");
         volumes.publish(CsiVolume.of(pod(OTHER), free, false), null);
@@ -320,8 +320,8 @@ class CsiMounterTest {
                             }
                         });
         var name = CsiVolumeNames.inStatus(NAME, "h");
-        Eventually.isTrue(
-                SOON, () -> world.api.node().getStatus().getVolumesInUse().contains(name));
+        Polling.await(SOON)
+                .until(() -> world.api.node().getStatus().getVolumesInUse().contains(name));
         assertThat(count(NodeStageVolumeRequest.class)).isZero();
         world.api.attach(NAME, "h");
         waiting.join();

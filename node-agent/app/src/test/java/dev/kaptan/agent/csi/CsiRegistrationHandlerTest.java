@@ -2,9 +2,9 @@ package dev.kaptan.agent.csi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.csi.api.Csi.NodeGetInfoRequest;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 
@@ -63,11 +63,10 @@ class CsiRegistrationHandlerTest {
                 .containsEntry("volumes.kubernetes.io/controller-managed-attach-detach", "true");
 
         driver.uninstall();
-        Eventually.isTrue(SOON, () -> !isListed(NAME));
+        Polling.await(SOON).until(() -> !isListed(NAME));
         assertThat(world.drivers.find(NAME)).isNull();
-        Eventually.isTrue(
-                SOON,
-                () ->
+        Polling.await(SOON)
+                .until(() ->
                         !world.api
                                 .node()
                                 .getMetadata()
@@ -104,7 +103,7 @@ class CsiRegistrationHandlerTest {
         silent.hangOn(NodeGetInfoRequest.class);
         var hung = world.start("hung.example", silent);
         watch.poll();
-        Eventually.isTrue(SOON, () -> !silent.requests(NodeGetInfoRequest.class).isEmpty());
+        Polling.await(SOON).until(() -> !silent.requests(NodeGetInfoRequest.class).isEmpty());
         var driver = world.start(NAME, world.directories("id-1"));
         watch.poll();
         assertThat(driver.awaitRegistrationStatus().getPluginRegistered()).isTrue();

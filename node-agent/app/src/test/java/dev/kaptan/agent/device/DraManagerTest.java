@@ -12,7 +12,6 @@ import dev.kaptan.agent.cdi.CdiSpecs;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.agent.plugin.PluginWatcher;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.dra.driver.FakeDraDriver;
 import dev.kaptan.dra.driver.FakeDraService;
@@ -21,6 +20,7 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -343,7 +343,7 @@ class DraManagerTest {
                     devices.prepare(using("c", pod("u1")));
                     return null;
                 });
-        Eventually.isTrue(SOON, () -> driver.calls().contains("prepare c"));
+        Polling.await(SOON).until(() -> driver.calls().contains("prepare c"));
         devices.prepare(using("d", pod("u2")));
         devices.release("u2");
         assertThat(waiting.isDone()).isFalse();
@@ -403,12 +403,11 @@ class DraManagerTest {
                 .containsExactly(DRIVER);
         running.peek().uninstall();
         watch.scan();
-        Eventually.isTrue(SOON, () -> !drivers.isRegistered(DRIVER));
+        Polling.await(SOON).until(() -> !drivers.isRegistered(DRIVER));
         drivers.cleanUpSlices();
         assertThat(slices).hasSize(1);
-        Eventually.isTrue(
-                SOON,
-                () -> {
+        Polling.await(SOON)
+                .until(() -> {
                     now = now.plus(ResourceSliceWiper.WIPING_DELAY);
                     drivers.cleanUpSlices();
                     return slices.isEmpty();

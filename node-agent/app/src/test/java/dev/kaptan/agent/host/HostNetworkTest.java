@@ -3,7 +3,6 @@ package dev.kaptan.agent.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.cache.InformerEventHandler;
@@ -21,6 +20,7 @@ import dev.kaptan.network.proxy.RuleClaim;
 import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
@@ -131,7 +131,7 @@ class HostNetworkTest {
     void ruleSyncSkipsTheEngineFirewallIfItWasJustChecked() throws Exception {
         proxy.start();
         informers.start();
-        Eventually.isTrue(TIMEOUT, proxy::awaitWorking);
+        Polling.await(TIMEOUT).until(proxy::awaitWorking);
         assertThat(host.programs).contains("iptables");
         host.programs.clear();
         for (int i = 0; i < 5; i++) {
@@ -157,9 +157,9 @@ class HostNetworkTest {
                         .build());
         proxy.start();
         informers.start();
-        Eventually.isTrue(
-                TIMEOUT,
-                () -> host.scripts.stream().anyMatch(script -> script.contains("10.96.0.7")));
+        Polling.await(TIMEOUT)
+                .until(() ->
+                        host.scripts.stream().anyMatch(script -> script.contains("10.96.0.7")));
     }
 
     /** A tenant that may write Services must not be able to intercept the traffic of others. */
@@ -187,9 +187,8 @@ class HostNetworkTest {
         api.create(external("honest", "10.96.0.9", "192.0.2.1"));
         proxy.start();
         informers.start();
-        Eventually.isTrue(
-                TIMEOUT,
-                () ->
+        Polling.await(TIMEOUT)
+                .until(() ->
                         rejected.size() == 3
                                 && host.scripts.stream()
                                         .anyMatch(script -> script.contains("192.0.2.1 . tcp")));
@@ -278,10 +277,10 @@ class HostNetworkTest {
                 var routes = routes(events)) {
             routes.start();
             informers.start();
-            Eventually.isTrue(TIMEOUT, this::hasRouteToOtherHost);
+            Polling.await(TIMEOUT).until(this::hasRouteToOtherHost);
             host.scripts.clear();
             api.client.nodes().withName("other").edit(HostNetworkTest::cordoned);
-            Eventually.isTrue(TIMEOUT, this::hasRouteToOtherHost);
+            Polling.await(TIMEOUT).until(this::hasRouteToOtherHost);
         }
     }
 
@@ -388,9 +387,9 @@ class HostNetworkTest {
                         .endSpec()
                         .build());
         informers.start();
-        Eventually.isTrue(TIMEOUT, () -> hasRules(policies, claims));
+        Polling.await(TIMEOUT).until(() -> hasRules(policies, claims));
         api.client.network().v1().networkPolicies().inNamespace("default").delete();
-        Eventually.isTrue(TIMEOUT, () -> !hasRules(policies, claims));
+        Polling.await(TIMEOUT).until(() -> !hasRules(policies, claims));
     }
 
     private static boolean hasRules(

@@ -3,11 +3,11 @@ package dev.kaptan.agent.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -52,7 +52,7 @@ class IngressConflictTest {
                             runtime,
                             "--kaptan.agent.service-proxy.enabled=true",
                             "--kaptan.agent.service-proxy.in-container=true")) {
-                Eventually.isTrue(Duration.ofMinutes(2), () -> !conflicts(api).isEmpty());
+                Polling.await(Duration.ofMinutes(2)).until(() -> !conflicts(api).isEmpty());
             }
             assertThat(conflicts(api))
                     .singleElement()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.testing.AgentUnderTest;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.agent.testing.TestPods;
@@ -17,6 +16,7 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -104,18 +104,18 @@ class MissingRulesTest {
                 var agent = start(api, api.server.url())) {
             AgentUnderTest.assignPodCidr(api);
             createPolicy(api, agent);
-            Eventually.isTrue(
-                    TIMEOUT, () -> String.valueOf(condition(api)).endsWith("no such program"));
-            Eventually.isTrue(TIMEOUT, () -> !api.messages(NetworkRulesCondition.TYPE).isEmpty());
+            Polling.await(TIMEOUT)
+                    .until(() -> String.valueOf(condition(api)).endsWith("no such program"));
+            Polling.await(TIMEOUT).until(() -> !api.messages(NetworkRulesCondition.TYPE).isEmpty());
 
             api.create(labelled("open", "false"));
             assertIsolatedPodIsHeldBack(api);
-            Eventually.isTrue(TIMEOUT, () -> isRunning(api, "open"));
+            Polling.await(TIMEOUT).until(() -> isRunning(api, "open"));
 
             host.hasNft = true;
-            Eventually.isTrue(TIMEOUT, () -> isRunning(api, "isolated"));
+            Polling.await(TIMEOUT).until(() -> isRunning(api, "isolated"));
             agent.bean(NodeStatusReporter.class).wake();
-            Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
+            Polling.await(TIMEOUT).until(() -> condition(api) == null);
         }
     }
 
@@ -126,7 +126,7 @@ class MissingRulesTest {
         try (var api = new TestApiServer();
                 var agent = start(api, "http://127.0.0.1:1")) {
             AgentUnderTest.assignPodCidr(api);
-            Eventually.isTrue(TIMEOUT, () -> condition(api) == null);
+            Polling.await(TIMEOUT).until(() -> condition(api) == null);
             createPolicy(api, agent);
             assertIsolatedPodIsHeldBack(api);
         }
@@ -136,14 +136,13 @@ class MissingRulesTest {
             throws InterruptedException {
         api.create(POLICY);
         var cache = agent.bean(SharedInformers.class).of(NetworkPolicy.class).store();
-        Eventually.isTrue(TIMEOUT, () -> cache.size() == 1);
+        Polling.await(TIMEOUT).until(() -> cache.size() == 1);
     }
 
     private void assertIsolatedPodIsHeldBack(TestApiServer api) throws InterruptedException {
         api.create(labelled("isolated", "true"));
-        Eventually.isTrue(
-                TIMEOUT,
-                () ->
+        Polling.await(TIMEOUT)
+                .until(() ->
                         isRunning(api, "isolated")
                                 || !api.messages("NetworkPolicyNotEnforced").isEmpty());
         assertThat(runtime.containers()).noneMatch(each -> each.pod().name().equals("isolated"));

@@ -3,6 +3,7 @@ package dev.kaptan.agent.testing;
 import dev.kaptan.agent.boot.AgentConfiguration;
 import dev.kaptan.client.boot.ServiceDefaults;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Node;
 
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** An agent that runs in the test's own JVM against a {@link TestApiServer}. */
 public final class AgentUnderTest implements AutoCloseable {
@@ -86,7 +88,7 @@ public final class AgentUnderTest implements AutoCloseable {
 
     /** Assigns a Pod CIDR to the agent's Node; returns the Node as it was before. */
     public static Node assignPodCidr(TestApiServer api) throws InterruptedException {
-        var registered = Eventually.get(Duration.ofMinutes(1), api::node);
+        var registered = Polling.await(Duration.ofMinutes(1)).until(api::node, Objects::nonNull);
         api.merge(
                 api.client.nodes().withName(NODE),
                 "{\"spec\": {\"podCIDR\": \"10.244.7.0/24\", \"podCIDRs\": [\"10.244.7.0/24\"]}}");

@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.agent.handler.HandlerRunner;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodActionPlanner;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -150,7 +150,7 @@ class ContainerKillerTest {
     }
 
     private void await(String event) throws Exception {
-        Eventually.isTrue(Duration.ofSeconds(30), () -> happened.contains(event));
+        Polling.await(Duration.ofSeconds(30)).until(() -> happened.contains(event));
     }
 
     @Test

@@ -3,12 +3,13 @@ package dev.kaptan.network.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -97,11 +98,7 @@ class SessionAffinityTrafficTest {
     }
 
     private static void awaitExpiry() throws Exception {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (affinityEntries().contains("expires")) {
-            assertThat(System.nanoTime()).as("clients are still remembered").isLessThan(end);
-            Thread.sleep(200);
-        }
+        Polling.await("expiry of the affinity").until(() -> !affinityEntries().contains("expires"));
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.builtin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.Eventually;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,8 +22,8 @@ class PauseProgramTest {
     @ValueSource(strings = {"TERM", "INT"})
     void waitsUntilItIsSignaled(String signal, @TempDir Path directory) throws Exception {
         Process process = ProgramLauncher.start(BuiltInImage.PAUSE, "pause", directory);
-        Eventually.within(
-                Duration.ofSeconds(30), "it waits for signals", () -> isSleeping(process));
+        Polling.await("it waits for signals", Duration.ofSeconds(30))
+                .until(() -> isSleeping(process));
         new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).as("it ends").isTrue();
         assertThat(process.exitValue()).isZero();

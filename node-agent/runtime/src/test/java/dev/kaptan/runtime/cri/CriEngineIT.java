@@ -8,7 +8,6 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.LocalRegistry;
 import dev.kaptan.runtime.LogFollower;
@@ -21,6 +20,7 @@ import dev.kaptan.runtime.TestServers;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +70,7 @@ class CriEngineIT {
         String id = TestServers.start(runtime, spec, TestCommands.GREETS_THEN_WAITS);
         var log = new CollectingLogSink();
         var follower = new LogFollower(runtime, id, log);
-        Eventually.within(TIMEOUT, "first line", () -> log.stdout().equals("hello\n"));
+        Polling.await("first line", TIMEOUT).until(() -> log.stdout().equals("hello\n"));
         containerd.stop();
         assertThatThrownBy(() -> runtime.containers())
                 .isInstanceOfSatisfying(
@@ -78,11 +78,11 @@ class CriEngineIT {
                         failure -> assertThat(failure.kind()).isEqualTo(Kind.ENGINE_UNAVAILABLE));
         hints.clear();
         containerd.startAgain();
-        Eventually.within(TIMEOUT, "hint to relist everything", () -> hints.contains(""));
+        Polling.await("hint to relist everything", TIMEOUT).until(() -> hints.contains(""));
         assertThat(runtime.container(id).state()).isInstanceOf(ContainerState.Running.class);
         assertThat(follower.isDone()).isFalse();
         runtime.stopContainer(id, Duration.ofSeconds(20));
-        Eventually.within(TIMEOUT, "hint at the container", () -> hints.contains(id));
+        Polling.await("hint at the container", TIMEOUT).until(() -> hints.contains(id));
         follower.awaitEnd(TIMEOUT);
         assertThat(log.stdout()).isEqualTo("hello\n");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerState.Exited;
-import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.RuntimeHandler;
@@ -12,6 +11,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,10 +73,10 @@ class DockerContainersIT {
         assertThat(runtime.containers().getFirst().state())
                 .isInstanceOf(ContainerState.Running.class);
         node.engine.commands().killContainerCmd(id).exec();
-        Eventually.within( // the engine responds before the process has exited
-                TIMEOUT,
-                "end of the container",
-                () -> runtime.containers().getFirst().state() instanceof Exited);
+        Polling.await(
+                        "end of the container", // the engine responds before the process has exited
+                        TIMEOUT)
+                .until(() -> runtime.containers().getFirst().state() instanceof Exited);
         assertThat(runtime.containers().getFirst().state())
                 .isInstanceOfSatisfying(
                         Exited.class, exited -> assertThat(exited.signal()).isEqualTo(9));

@@ -7,11 +7,11 @@ import com.github.dockerjava.api.model.Network;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestServers;
 import dev.kaptan.runtime.TestSpecs;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,8 +141,8 @@ class DockerNetworkIT {
             own.updatePodCidr(bridge.getIpam().getConfig().getFirst().getSubnet());
             TestServers.start(own, spec, TestServers.WEB);
             String address = own.sandboxes().getFirst().ip();
-            Eventually.within(
-                    TIMEOUT, "host reaches pod", () -> TestServers.connects(address, 8080));
+            Polling.await("host reaches pod", TIMEOUT)
+                    .until(() -> TestServers.connects(address, 8080));
             own.stopSandbox(own.sandboxes().getFirst().id());
             assertThat(own.sandboxes().getFirst().ip()).isNull();
         }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState;
-import dev.kaptan.runtime.Eventually;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestCommands;
 import dev.kaptan.runtime.TestSpecs;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,16 +35,16 @@ class DockerOutageIT {
             try (var subscription = runtime.onChange(hints::add)) {
                 assertThat(subscription).isNotNull();
                 String id = start(runtime);
-                Eventually.within(TIMEOUT, "hint", () -> hints.contains(id));
+                Polling.await("hint", TIMEOUT).until(() -> hints.contains(id));
                 proxy.kill();
                 assertUnavailable(runtime);
                 hints.clear();
                 proxy.start();
-                Eventually.within(TIMEOUT, "hint after reconnect", () -> hints.contains(""));
+                Polling.await("hint after reconnect", TIMEOUT).until(() -> hints.contains(""));
                 assertThat(runtime.container(id).state())
                         .isInstanceOf(ContainerState.Running.class);
                 runtime.stopContainer(id, Duration.ZERO);
-                Eventually.within(TIMEOUT, "hints again", () -> hints.contains(id));
+                Polling.await("hints again", TIMEOUT).until(() -> hints.contains(id));
             }
         }
     }

@@ -6,6 +6,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cri.CriRuntime;
+import dev.kaptan.testing.Polling;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 @NeedsRoot
@@ -146,15 +148,12 @@ class EmbeddedEngineIT {
     /** The program may need a moment to start listening. */
     private static String page(@Nullable String address) throws Exception {
         var request = HttpRequest.newBuilder(URI.create("http://" + address + "/")).build();
-        for (int attempt = 0; ; attempt++) {
-            try (var client = HttpClient.newHttpClient()) {
-                return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            } catch (ConnectException e) {
-                if (attempt == 100) {
-                    throw e;
-                }
-                Thread.sleep(100);
-            }
+        try (var client = HttpClient.newHttpClient()) {
+            return Polling.await("the page")
+                    .ignoreException(ConnectException.class)
+                    .until(
+                            () -> client.send(request, HttpResponse.BodyHandlers.ofString()).body(),
+                            Objects::nonNull);
         }
     }
 }

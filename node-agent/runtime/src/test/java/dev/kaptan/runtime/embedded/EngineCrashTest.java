@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,11 +77,7 @@ class EngineCrashTest {
             first.destroyForcibly();
             first.onExit().get();
 
-            var deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (!engine.isRunning() && System.nanoTime() < deadline) {
-                Thread.sleep(20);
-            }
-            assertThat(engine.isRunning()).isTrue();
+            Polling.await("the restart", TIMEOUT).until(engine::isRunning);
             assertThat(process.find()).isPresent().get().isNotEqualTo(first);
         }
     }

@@ -40,6 +40,7 @@ import dev.kaptan.etcd.api.UnlockRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.state.node.TestStateNode;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -231,12 +232,7 @@ class AuthApiTest {
         var request = LeaseGrantRequest.newBuilder().setTTL(2).build();
         long id = LeaseGrpc.newBlockingStub(root).leaseGrant(request).getID();
         kv.put(put("a/dying", "x").setLease(id).build());
-        long left = 1;
-        for (int wait = 0; wait < 600 && left > 0; wait++) {
-            Thread.sleep(100);
-            left = kv.range(range("a/dying", "")).getCount();
-        }
-        assertThat(left).isZero();
+        Polling.await("expiry").until(() -> kv.range(range("a/dying", "")).getCount() == 0);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
 import dev.kaptan.state.node.TestStateNode;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -162,18 +163,15 @@ class WatchApiTest {
 
     @Test
     void removesTheWatchesOfADisconnectedClient() throws Exception {
-        assertThat(awaitWatcherCount(0)).as("those of other tests are gone").isTrue();
+        awaitWatcherCount(0); // the watchers of other tests
         create(key("left"));
         assertThat(node.node().watchers()).isEqualTo(1);
         client.cancel();
-        assertThat(awaitWatcherCount(0)).isTrue();
+        awaitWatcherCount(0);
     }
 
-    private boolean awaitWatcherCount(int count) throws InterruptedException {
-        for (int wait = 0; wait < 3_000 && node.node().watchers() > count; wait++) {
-            Thread.sleep(20);
-        }
-        return node.node().watchers() == count;
+    private void awaitWatcherCount(int count) {
+        Polling.await(count + " watchers").until(() -> node.node().watchers() == count);
     }
 
     private long create(WatchCreateRequest.Builder request) throws InterruptedException {

@@ -1,9 +1,8 @@
 package dev.kaptan.state.members;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.state.Etcdctl;
 import dev.kaptan.state.TestPki;
+import dev.kaptan.testing.Polling;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -118,13 +117,7 @@ final class MutualTlsCluster implements AutoCloseable {
 
     static void await(String what, AwaitedCondition condition)
             throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < 150; attempt++) {
-            if (condition.isMet()) {
-                return;
-            }
-            Thread.sleep(200);
-        }
-        assertThat(condition.isMet()).as("in vain it was awaited that " + what).isTrue();
+        Polling.await(what).until(condition::isMet);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.kaptan.state.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,14 +103,10 @@ class ReplacedMembersIT {
 
     /** A linearizable read requires a connection to the leader, and from the leader to a quorum. */
     private void awaitServing() throws Exception {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
         for (var member : members.stream().filter(MemberProcess::isRunning).toList()) {
-            while (!canRead(member)) {
-                assertThat(end - System.nanoTime())
-                        .withFailMessage("%s does not serve:%n%s", member.name(), outputs())
-                        .isPositive();
-                Thread.sleep(200);
-            }
+            Polling.await(member.name(), TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(canRead(member)).as(outputs()).isTrue());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.kaptan.state.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.state.mvcc.StoreCommand;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,9 +52,8 @@ class StateNodeTest {
             }
             long granted = store.status().appliedIndex();
             // The appending thread updates the counter shortly after the entry is applied.
-            while (running.node().leases() > 0 || entries.get() <= LEASES) {
-                Thread.sleep(20);
-            }
+            Polling.await("expiry")
+                    .until(() -> running.node().leases() == 0 && entries.get() > LEASES);
             assertThat(store.status().appliedIndex() - granted).isLessThan(LEASES / 10);
             assertThat(entries).hasValueGreaterThan(LEASES);
         }

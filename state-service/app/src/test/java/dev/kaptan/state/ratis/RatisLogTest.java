@@ -10,6 +10,7 @@ import dev.kaptan.state.log.RecordingStateMachine;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedLogContract;
 import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,9 +181,7 @@ class RatisLogTest extends ReplicatedLogContract {
         }
         assertThat(files("current", "log_")).hasSizeGreaterThan(2);
         log.snapshot();
-        for (int wait = 0; wait < 600 && files("current", "log_").size() > 1; wait++) {
-            Thread.sleep(50);
-        }
+        Polling.await("the purge").until(() -> files("current", "log_").size() <= 1);
         assertThat(files("current", "log_")).hasSize(1);
     }
 

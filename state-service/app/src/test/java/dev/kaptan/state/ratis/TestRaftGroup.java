@@ -5,6 +5,7 @@ import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedStateMachine;
+import dev.kaptan.testing.Polling;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -202,17 +203,7 @@ public final class TestRaftGroup<R, M extends ReplicatedStateMachine<R>> impleme
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("waited in vain until " + what);
-            }
-            try {
-                Thread.sleep(10);
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        }
+        Polling.await(what, TIMEOUT).until(condition::getAsBoolean);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.kaptan.state.mvcc.KvOperation;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.ratis.RatisLog;
 import dev.kaptan.state.ratis.TestRatisLogs;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,9 +71,7 @@ class RestartOnRatisTest {
 
     /** Snapshots and purges run concurrently with the writes. */
     private void awaitPurge() throws IOException, InterruptedException {
-        for (int wait = 0; wait < 200 && bytesOnDisk() >= MAX_BYTES; wait++) {
-            Thread.sleep(50);
-        }
+        Polling.await("the purge").until(() -> bytesOnDisk() < MAX_BYTES);
     }
 
     private long bytesOnDisk() throws IOException {

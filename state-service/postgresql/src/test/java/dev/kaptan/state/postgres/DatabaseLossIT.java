@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.kaptan.state.log.ReplicatedLogException;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,9 +141,7 @@ class DatabaseLossIT {
     }
 
     private void awaitWrites(int count) throws InterruptedException {
-        for (int wait = 0; wait < 3_000 && acknowledged.size() < count; wait++) {
-            Thread.sleep(20);
-        }
+        Polling.await(count + " writes").until(() -> acknowledged.size() >= count);
         assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(count);
     }
 

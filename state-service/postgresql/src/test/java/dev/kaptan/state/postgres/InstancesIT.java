@@ -13,6 +13,7 @@ import dev.kaptan.state.mvcc.RequestRejectedException;
 import dev.kaptan.state.mvcc.StoreCommand;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StoreStateMachine;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -310,11 +310,7 @@ class InstancesIT {
         return results;
     }
 
-    static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("within 30 seconds").isLessThan(deadline);
-            Thread.sleep(20);
-        }
+    static void await(BooleanSupplier condition) {
+        Polling.await("the condition").until(condition::getAsBoolean);
     }
 }

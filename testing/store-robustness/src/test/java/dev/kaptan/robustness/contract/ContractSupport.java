@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.kaptan.etcd.api.LeaseRevokeRequest;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -50,11 +51,8 @@ abstract class ContractSupport {
     }
 
     /** Waits until the given number of keys have the prefix. */
-    final void awaitKeys(String keyPrefix, int count) throws InterruptedException {
-        for (int attempt = 0; attempt < 1_200 && keys(keyPrefix).size() != count; attempt++) {
-            Thread.sleep(50);
-        }
-        assertThat(keys(keyPrefix)).hasSize(count);
+    final void awaitKeys(String keyPrefix, int count) {
+        Polling.await(keyPrefix).untilAsserted(() -> assertThat(keys(keyPrefix)).hasSize(count));
     }
 
     final List<String> keys(String keyPrefix) {

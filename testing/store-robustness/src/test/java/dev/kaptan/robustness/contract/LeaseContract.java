@@ -17,6 +17,7 @@ import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.history.CallOutcome;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 
@@ -86,9 +87,7 @@ abstract class LeaseContract extends ContractSupport {
         long begin = System.nanoTime();
         long lease = store().grant(3);
         store().put(putOf(key("a"), "1").setLease(lease));
-        while (store().has(key("a")) && secondsSince(begin) < 60) {
-            Thread.sleep(100);
-        }
+        Polling.await("expiry").until(() -> !store().has(key("a")));
         assertThat(secondsSince(begin)).isBetween(2.5, 59.0);
     }
 

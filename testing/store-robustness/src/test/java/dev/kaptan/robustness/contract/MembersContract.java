@@ -14,6 +14,7 @@ import dev.kaptan.etcd.api.MemberRemoveRequest;
 import dev.kaptan.etcd.api.MemberUpdateRequest;
 import dev.kaptan.etcd.api.MoveLeaderRequest;
 import dev.kaptan.etcd.api.StatusRequest;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -31,7 +32,6 @@ abstract class MembersContract extends ContractSupport {
 
     private static final long UNKNOWN_MEMBER_ID = 424242;
     private static final String UNREACHABLE_URL = "http://127.0.0.1:1";
-    private static final int TRIES = 100;
 
     /** The error of an engine that does not support membership changes. */
     private static final String UNSUPPORTED_MESSAGE =
@@ -193,15 +193,15 @@ abstract class MembersContract extends ContractSupport {
 
     /** Retries, because a member may not have applied the revision yet. */
     private static HashKVResponse hash(
-            MaintenanceGrpc.MaintenanceBlockingStub maintenance, long revision)
-            throws InterruptedException {
-        for (int attempt = 0; ; attempt++) {
-            var status = maintenance.status(StatusRequest.getDefaultInstance());
-            if (status.getHeader().getRevision() >= revision || attempt == TRIES) {
-                return maintenance.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
-            }
-            Thread.sleep(50);
-        }
+            MaintenanceGrpc.MaintenanceBlockingStub maintenance, long revision) {
+        Polling.await("revision " + revision)
+                .until(() ->
+                        maintenance
+                                        .status(StatusRequest.getDefaultInstance())
+                                        .getHeader()
+                                        .getRevision()
+                                >= revision);
+        return maintenance.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 
     private List<Member> updatePeerUrl(long member, String peerUrl) {

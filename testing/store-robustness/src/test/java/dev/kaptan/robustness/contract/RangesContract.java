@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RangeResponse;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,9 +125,7 @@ abstract class RangesContract extends ContractSupport {
     @Test
     void serializableReadsEventuallySeeEverything() throws InterruptedException {
         var request = prefixOf(prefix).setSerializable(true);
-        for (int wait = 0; wait < 100 && store().range(request).getCount() < 3; wait++) {
-            Thread.sleep(50);
-        }
+        Polling.await("all keys").until(() -> store().range(request).getCount() >= 3);
         assertThat(names(request)).containsExactly("a", "b", "c");
     }
 

@@ -13,6 +13,7 @@ import dev.kaptan.etcd.api.RangeRequest;
 import dev.kaptan.etcd.api.RangeResponse;
 import dev.kaptan.robustness.cluster.ClusterMember;
 import dev.kaptan.robustness.cluster.ProcessCluster;
+import dev.kaptan.testing.Polling;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -134,17 +135,13 @@ final class StoreFixture implements AutoCloseable {
         return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
     }
 
-    private void awaitWrites() throws InterruptedException {
-        for (int attempt = 0; attempt < 400; attempt++) {
-            try {
-                put("ready", "yes");
-                return;
-            } catch (StatusRuntimeException notYet) {
-                channel.resetConnectBackoff();
-                Thread.sleep(200);
-            }
-        }
-        throw new AssertionError("the store takes no write");
+    private void awaitWrites() {
+        Polling.await("the first write")
+                .ignoreException(StatusRuntimeException.class)
+                .untilAsserted(() -> {
+                    channel.resetConnectBackoff();
+                    put("ready", "yes");
+                });
     }
 
     @Override

@@ -15,9 +15,11 @@ import dev.kaptan.etcd.api.TxnRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest;
 import dev.kaptan.etcd.api.WatchCreateRequest.FilterType;
 import dev.kaptan.etcd.api.WatchResponse;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -199,14 +201,16 @@ abstract class WatchContract extends ContractSupport {
             long revision = store().put(key("a"), "1");
             watch.events(1);
             long later = store().put("elsewhere/" + prefix, "1");
-            WatchResponse progress;
-            int attempts = 0;
-            do {
-                // A follower may not have applied the write yet.
-                Thread.sleep(100);
-                watch.requestProgress();
-                progress = watch.next();
-            } while (progress.getHeader().getRevision() < later && attempts++ < 50);
+            // A follower may not have applied the write yet.
+            var progress =
+                    Polling.await("progress")
+                            .pollDelay(Duration.ofMillis(100))
+                            .until(
+                                    () -> {
+                                        watch.requestProgress();
+                                        return watch.next();
+                                    },
+                                    response -> response.getHeader().getRevision() >= later);
             assertThat(progress.getEventsList()).isEmpty();
             assertThat(progress.getWatchId()).isEqualTo(-1);
             assertThat(progress.getHeader().getRevision())

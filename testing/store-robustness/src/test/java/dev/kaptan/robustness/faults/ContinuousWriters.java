@@ -1,11 +1,10 @@
 package dev.kaptan.robustness.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kaptan.robustness.client.MemberClient;
 import dev.kaptan.robustness.cluster.ClusterMember;
 import dev.kaptan.robustness.history.CallOutcome;
 import dev.kaptan.robustness.model.ModelRequest;
+import dev.kaptan.testing.Polling;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** Clients that write continuously and fail over to the next member when one does not respond. */
 final class ContinuousWriters implements AutoCloseable {
@@ -90,13 +90,9 @@ final class ContinuousWriters implements AutoCloseable {
         for (int i = 0; i < goals.length; i++) {
             goals[i] = written.get(i) + more;
         }
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        for (int i = 0; i < goals.length; i++) {
-            while (written.get(i) < goals[i]) {
-                assertThat(System.nanoTime()).as("client %d goes on", i).isLessThan(deadline);
-                Thread.sleep(10);
-            }
-        }
+        Polling.await("writes by every client", TIMEOUT)
+                .until(() ->
+                        IntStream.range(0, goals.length).allMatch(i -> written.get(i) >= goals[i]));
     }
 
     /** Stops the clients, and fails if any of them threw an exception. */

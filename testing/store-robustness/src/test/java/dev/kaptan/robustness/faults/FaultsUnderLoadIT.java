@@ -13,6 +13,7 @@ import dev.kaptan.robustness.model.KeySpan;
 import dev.kaptan.robustness.model.ModelKeyValue;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -202,16 +204,15 @@ class FaultsUnderLoadIT {
         }
     }
 
-    private ClusterMember leader() throws InterruptedException {
-        for (int attempt = 0; attempt < 1_200; attempt++) {
-            for (var member : cluster.members()) {
-                if (isLeader(member)) {
-                    return member;
-                }
-            }
-            Thread.sleep(100);
-        }
-        throw new AssertionError("nobody leads");
+    private ClusterMember leader() {
+        return Polling.await("a leader")
+                .until(
+                        () ->
+                                cluster.members().stream()
+                                        .filter(member -> isLeader(member))
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private static boolean isLeader(ClusterMember member) {
@@ -228,15 +229,13 @@ class FaultsUnderLoadIT {
 
     private static void awaitReady(ClusterMember member) throws InterruptedException {
         var put = new ModelRequest.Put("answers/" + member.name(), "yes", 0, false);
-        for (int attempt = 0; attempt < 300; attempt++) {
-            assertThat(member.hasDied()).as("%s has ended by itself", member.name()).isFalse();
-            try (var client = new MemberClient(member.port())) {
-                if (client.call(put, Duration.ofSeconds(10)) instanceof CallOutcome.Succeeded) {
-                    return;
-                }
-            }
-            Thread.sleep(200);
-        }
-        throw new AssertionError(member.name() + " accepts no write");
+        Polling.await("a write through " + member.name())
+                .failFast("the member exited", member::hasDied)
+                .until(() -> {
+                    try (var client = new MemberClient(member.port())) {
+                        return client.call(put, Duration.ofSeconds(10))
+                                instanceof CallOutcome.Succeeded;
+                    }
+                });
     }
 }

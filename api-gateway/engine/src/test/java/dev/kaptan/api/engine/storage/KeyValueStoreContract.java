@@ -9,6 +9,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.engine.storage.KeyValueStore.RangeResult;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,11 +194,7 @@ public abstract class KeyValueStoreContract {
     void expiresEntriesAfterTheirTtl() throws Exception {
         store.putExpiring(PREFIX + "a", bytes("1"), 0, 1);
         assertThat(store.get(PREFIX + "a")).isNotNull();
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (store.get(PREFIX + "a") != null && System.nanoTime() < end) {
-            Thread.sleep(100);
-        }
-        assertThat(store.get(PREFIX + "a")).isNull();
+        Polling.await("expiry").until(() -> store.get(PREFIX + "a") == null);
     }
 
     @Test

@@ -11,7 +11,6 @@ import dev.kaptan.agent.container.SeccompProfileLoader;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.staticpod.StaticPodSource;
-import dev.kaptan.agent.testing.Eventually;
 import dev.kaptan.agent.testing.TestApiServer;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.agent.worker.RuntimePodCache;
@@ -21,6 +20,7 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -108,7 +108,9 @@ class ContainerResolverTest {
                         .endMetadata()
                         .build();
         api.create(other);
-        var object = Eventually.get(Duration.ofSeconds(30), () -> object("other"));
+        var object =
+                Polling.await(Duration.ofSeconds(30))
+                        .until(() -> object("other"), Objects::nonNull);
         assertThat(pods.pod("default", "other")).isNull();
         assertThat(pods.uid(object)).isEqualTo(PodAccessors.uid(object));
     }
@@ -166,9 +168,8 @@ class ContainerResolverTest {
                             .endContainerStatus()
                             .endStatus()
                             .build());
-            Eventually.isTrue(
-                    Duration.ofSeconds(30),
-                    () -> {
+            Polling.await(Duration.ofSeconds(30))
+                    .until(() -> {
                         try {
                             var found = targets.forLogs("default", "one", "app", true);
                             return found.container().id().equals(last.id());

@@ -3,6 +3,8 @@ package dev.kaptan.api.engine.registry.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -37,9 +39,7 @@ class NodeUsageScraperTest {
         hangs.await();
         var second = new FutureTask<>(usage::get);
         var waiting = Thread.startVirtualThread(second);
-        while (waiting.getState() != Thread.State.WAITING) {
-            Thread.sleep(1);
-        }
+        Polling.await("the second caller").until(() -> waiting.getState() == Thread.State.WAITING);
 
         givenUp.countDown();
 

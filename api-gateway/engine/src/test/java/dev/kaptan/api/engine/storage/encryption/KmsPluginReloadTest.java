@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.testing.Polling;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +23,6 @@ class KmsPluginReloadTest {
 
     private static final String KEY = "/registry/secrets/default/a";
     private static final byte[] PLAIN = "{}".getBytes(UTF_8);
-    private static final long A_MINUTE = 60_000_000_000L;
 
     /** Does not encrypt, but marks which plugin wrote a value. */
     private static final class FakePlugin implements EncryptionKey {
@@ -102,12 +103,8 @@ class KmsPluginReloadTest {
         boolean isMet();
     }
 
-    private static void await(AwaitedCondition awaitedCondition) throws InterruptedException {
-        long end = System.nanoTime() + A_MINUTE;
-        while (!awaitedCondition.isMet()) {
-            assertThat(System.nanoTime()).isLessThan(end);
-            Thread.sleep(100);
-        }
+    private static void await(AwaitedCondition awaitedCondition) {
+        Polling.await("the reload").until(awaitedCondition::isMet);
     }
 
     @Test

@@ -1,0 +1,41 @@
+package dev.kaptan.testing;
+
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+import java.time.Duration;
+
+/**
+ * Awaitility with the settings that all tests share.
+ *
+ * <p>Conditions run on the test's thread, so they see its thread-local state and its timeout. An
+ * uncaught exception in another thread does not end the wait: Awaitility would install a JVM-wide
+ * handler for that, and fail tests that inject faults.
+ */
+public final class Polling {
+
+    /** Only failing tests wait this long, so it allows for a heavily loaded host. */
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Duration INTERVAL = Duration.ofMillis(20);
+
+    private Polling() {}
+
+    /** Starts a wait whose timeout message includes the description. */
+    public static ConditionFactory await(String description) {
+        return await(description, DEFAULT_TIMEOUT);
+    }
+
+    public static ConditionFactory await(String description, Duration timeout) {
+        return await(timeout).alias(description);
+    }
+
+    public static ConditionFactory await(Duration timeout) {
+        return Awaitility.await()
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(INTERVAL)
+                .atMost(timeout);
+    }
+}
