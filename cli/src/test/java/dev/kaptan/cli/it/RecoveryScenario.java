@@ -56,7 +56,7 @@ abstract class RecoveryScenario extends SingleNodeScenario {
 
     @Test
     void aSecondUpReportsThatTheClusterIsAlreadyRunning() {
-        assertThat(cluster.launcher("up").orThrow()).contains("runs already");
+        assertThat(cluster.launcher("up").orThrow()).contains("is already running");
         assertThat(cluster.launcher("status").orThrow()).contains("Kaptan is running", "Ready");
     }
 

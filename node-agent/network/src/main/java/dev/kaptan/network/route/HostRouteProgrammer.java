@@ -24,7 +24,7 @@ final class HostRouteProgrammer {
 
     private static final String NO_ROUTE =
             "both hosts must be on the same network; with a router between them the cluster needs"
-                    + " ./kaptan up --pod-network auto";
+                    + " kaptan up --pod-network auto";
     private static final String NO_ADDRESS = "no interface has the address of this host's Node";
     private static final String NO_DEVICE =
             "cannot create the VXLAN device %s: the vxlan kernel module is missing, or another"

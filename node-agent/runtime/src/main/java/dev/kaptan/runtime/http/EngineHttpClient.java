@@ -264,7 +264,7 @@ public final class EngineHttpClient implements DockerHttpClient {
                     "; add your user to the group docker (sudo usermod -aG docker NAME), then log"
                             + " in again";
             case "No such file or directory", "Connection refused" ->
-                    "; start Docker, or run ./kaptan up as root on Linux, which provides its own"
+                    "; start Docker, or run kaptan up as root on Linux, which provides its own"
                             + " engine";
             default -> "";
         };

@@ -73,7 +73,7 @@ class EngineHttpClientTest {
     @Test
     void isUnavailableWithoutAListener() {
         assertUnavailable("the container engine at unix://" + socket() + " is not responding: ");
-        assertUnavailable("; start Docker, or run ./kaptan up as root");
+        assertUnavailable("; start Docker, or run kaptan up as root");
     }
 
     /** Root may connect to any socket, so another process connects as an unprivileged user. */
@@ -119,7 +119,7 @@ class EngineHttpClientTest {
     void isUnavailableIfTheResponseTimesOut() throws IOException {
         try (var engine = new StubEngine(socket(), (in, out) -> in.readAllBytes())) {
             assertThat(engine).isNotNull();
-            assertUnavailable(http(Duration.ofMillis(300)), "no answer within PT0.3S");
+            assertUnavailable(http(Duration.ofMillis(300)), "no response within PT0.3S");
         }
     }
 

@@ -25,7 +25,7 @@ class PeerCallHandlerTest {
                         PeerCallHandler.Dependencies.class.getClassLoader(),
                         new Class<?>[] {PeerCallHandler.Dependencies.class},
                         (proxy, method, arguments) -> {
-                            if (method.getName().equals("works")) {
+                            if (method.getName().equals("isOperational")) {
                                 return false;
                             }
                             throw new AssertionError(method + " was called");

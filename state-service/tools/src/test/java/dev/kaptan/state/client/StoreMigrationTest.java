@@ -148,7 +148,7 @@ class StoreMigrationTest {
     void rejectsATargetThatIsTooFarBehindAndExplainsTheFix() {
         assertThatThrownBy(() -> migration(10, false).run())
                 .isInstanceOf(MigrationException.class)
-                .hasMessageContaining("stands 500 revisions behind")
+                .hasMessageContaining("is 500 revisions behind")
                 .hasMessageContaining("--most-writes 500");
     }
 

@@ -22,7 +22,7 @@ import java.util.Map;
  * @param dockerHost {@code unix:///path} or {@code tcp://host:port}
  * @param containerRuntimeEndpoint {@code unix:///path} of a CRI runtime with a CNI network, such as
  *     containerd or CRI-O; overrides {@code dockerHost}
- * @param engineDir directory of Kaptan's bundled container engine, which {@code ./kaptan up} uses
+ * @param engineDir directory of Kaptan's bundled container engine, which {@code kaptan up} uses
  *     when Docker is missing; overrides both
  * @param simulated whether containers are simulated: Pods become ready, but nothing is executed;
  *     overrides all engine settings
@@ -48,8 +48,8 @@ import java.util.Map;
  *     {@code net.core.somaxconn} or {@code kernel.msg*}; same as the kubelet option
  * @param pullRecordsDir directory that records which credentials pulled each image; agents that
  *     share an engine must share it. Defaults to {@code image-pulls} in {@code dataDir}
- * @param toolsDir directory where {@code ./kaptan up} unpacks {@code nft} and other programs that
- *     the host lacks
+ * @param toolsDir directory where {@code kaptan up} unpacks {@code nft} and other programs that the
+ *     host lacks
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
