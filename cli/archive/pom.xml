@@ -113,7 +113,9 @@
               <algorithms>
                 <algorithm>SHA-256</algorithm>
               </algorithms>
-              <appendFilename>true</appendFilename>
+              <individualFiles>false</individualFiles>
+              <shasumSummary>true</shasumSummary>
+              <shasumSummaryFile>SHA256SUMS</shasumSummaryFile>
               <csvSummary>false</csvSummary>
               <fileSets>
                 <fileSet>

@@ -121,10 +121,8 @@ class ArchiveIT {
         var digest =
                 MessageDigest.getInstance("SHA-256")
                         .digest(Files.readAllBytes(TARGET.resolve(NAME + suffix)));
-        assertThat(TARGET.resolve(NAME + suffix + ".sha256"))
-                .content()
-                .startsWith(HexFormat.of().formatHex(digest) + " ")
-                .contains(NAME + suffix);
+        assertThat(Files.readAllLines(TARGET.resolve("SHA256SUMS")))
+                .contains(HexFormat.of().formatHex(digest) + "  " + NAME + suffix);
     }
 
     @Test

@@ -7,7 +7,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
 
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 @KaptanTest(nodes = 2)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkloadsTest {
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -36,6 +40,7 @@ class WorkloadsTest {
 
     /** {@code kubectl describe} shows the source under From, and alerts select Events by it. */
     @Test
+    @Order(1) // the nodes' Events expire when another test advances the clock
     @Manifests("web.yaml")
     void eventsNameTheControllerThatSentThem(KubernetesClient client) {
         await(

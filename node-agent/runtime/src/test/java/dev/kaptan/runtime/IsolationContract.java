@@ -447,35 +447,6 @@ public abstract class IsolationContract {
                 .hasMessageContaining("already in use");
     }
 
-    @Test
-    void killsACommandThatTakesTooLong() throws InterruptedException {
-        String id = running(forever());
-        assertThatThrownBy(() -> runtime.exec(id, List.of("sleep", "1234"), Duration.ofMillis(300)))
-                .isInstanceOfSatisfying(
-                        ContainerRuntimeException.class,
-                        failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC_TIMEOUT))
-                .hasMessage("command [sleep, 1234] timed out after 300ms");
-        Polling.await("its end", TIMEOUT).until(() -> !sh(id, "ps").contains("sleep 1234"));
-    }
-
-    @Test
-    void reportsACommandThatDoesNotExist() {
-        var result = runtime.exec(running(forever()), List.of("/none"), TIMEOUT);
-        assertThat(result.exitCode()).isIn(126, 127);
-        assertThat(result.text()).contains("/none");
-    }
-
-    @Test
-    void keepsTheFirstMebibyteOfWhatACommandWrites() {
-        var result =
-                runtime.exec(
-                        running(forever()),
-                        List.of("sh", "-c", "dd if=/dev/zero bs=1k count=3000 2>/dev/null"),
-                        TIMEOUT);
-        assertThat(result.stdout()).hasSize(1 << 20);
-        assertThat(result.exitCode()).isZero();
-    }
-
     private ContainerSpec forever() {
         return named("main");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
@@ -328,6 +329,37 @@ public abstract class StreamsContract {
         String id = running(TestSpecs.with(spec(List.of("sleep", "600")), security));
         var result = runtime.exec(id, List.of("sh", "-c", "id -u; id -g"), Duration.ofMinutes(1));
         assertThat(result.text()).isEqualTo("65534\n2345\n");
+    }
+
+    @Test
+    void killsACommandThatTakesTooLong() {
+        String id = running(spec(TestCommands.FOREVER));
+        assertThatThrownBy(() -> runtime.exec(id, List.of("sleep", "1234"), Duration.ofMillis(300)))
+                .isInstanceOfSatisfying(
+                        ContainerRuntimeException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(Kind.EXEC_TIMEOUT))
+                .hasMessage("command [sleep, 1234] timed out after 300ms");
+        Polling.await("the command's exit", TIMEOUT)
+                .until(() ->
+                        !runtime.exec(id, List.of("ps"), TIMEOUT).text().contains("sleep 1234"));
+    }
+
+    @Test
+    void reportsACommandThatDoesNotExist() {
+        var result = runtime.exec(running(spec(TestCommands.FOREVER)), List.of("/none"), TIMEOUT);
+        assertThat(result.exitCode()).isIn(126, 127);
+        assertThat(result.text()).contains("/none");
+    }
+
+    @Test
+    void keepsTheFirstMebibyteOfWhatACommandWrites() {
+        var result =
+                runtime.exec(
+                        running(spec(TestCommands.FOREVER)),
+                        List.of("sh", "-c", "dd if=/dev/zero bs=1k count=3000 2>/dev/null"),
+                        TIMEOUT);
+        assertThat(result.stdout()).hasSize(1 << 20);
+        assertThat(result.exitCode()).isZero();
     }
 
     protected final ContainerSpec spec(List<String> command) {

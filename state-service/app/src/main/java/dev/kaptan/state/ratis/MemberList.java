@@ -58,6 +58,19 @@ record MemberList(List<KnownMember> known) {
         return known.stream().map(KnownMember::member).toList();
     }
 
+    /** Returns this process's member; if it is not listed, as its settings describe it. */
+    LogStatus.Member self(RaftPeerId self, ClusterIdentity identity, RatisSettings settings) {
+        var listed = member(self);
+        return listed != null
+                ? listed
+                : new LogStatus.Member(
+                        identity.memberId(self),
+                        settings.self(),
+                        settings.peerScheme() + settings.selfPeer().address(),
+                        settings.clientUrls(),
+                        true);
+    }
+
     /** Returns the member with this Raft peer ID, or null if it was removed. */
     LogStatus.@Nullable Member member(RaftPeerId peer) {
         return known.stream()

@@ -77,13 +77,17 @@ final class PeerTransport {
         }
     }
 
+    /** Returns no parameters for a member without a peer transport. */
     static Parameters parameters(
-            RatisSettings.TransportSettings transport,
+            RatisSettings.@Nullable TransportSettings transport,
             PeerService service,
             ClusterDiskSpace diskSpace,
             RemoteWaiters waiters,
             PeerTrafficMeter trafficMeter) {
         var parameters = new Parameters();
+        if (transport == null) {
+            return parameters;
+        }
         parameters.put(DISK_SPACE_KEY, diskSpace, ClusterDiskSpace.class);
         parameters.put(WAITERS_KEY, waiters, RemoteWaiters.class);
         parameters.put(TRAFFIC_METER_KEY, trafficMeter, PeerTrafficMeter.class);

@@ -9,7 +9,6 @@ import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedLogException;
 import dev.kaptan.state.log.ReplicatedStateMachine;
 
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -219,9 +218,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return raft.commitIndex();
     }
 
-    /**
-     * A new leader is not reported until it has applied the entries that earlier leaders committed.
-     */
+    /** A new leader is reported once it has applied the entries of earlier leaders. */
     @Override
     public long leader() {
         var leader = raft.leader();
@@ -234,7 +231,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         var members = members();
         return new LogStatus(
                 identity.clusterId(),
-                self(members),
+                members.self(raft.self(), identity, settings),
                 leader(),
                 raft.term(),
                 Math.max(0, adapter.progress().index()),
@@ -299,16 +296,17 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
             var start = new MemberBootstrap(settings, identity, peers).start();
             metadataBackup.repair();
             space.initialize();
-            var transport = settings.transport();
             return RaftServer.newBuilder()
                     .setServerId(start.self())
                     .setGroup(start.group())
                     .setProperties(RaftPropertiesFactory.of(settings))
                     .setParameters(
-                            transport == null
-                                    ? new Parameters()
-                                    : PeerTransport.parameters(
-                                            transport, service, diskSpace, waiters, trafficMeter))
+                            PeerTransport.parameters(
+                                    settings.transport(),
+                                    service,
+                                    diskSpace,
+                                    waiters,
+                                    trafficMeter))
                     .setStateMachine(adapter)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
@@ -346,18 +344,6 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return MemberList.of(raft, adapter.roster(), identity, settings.peerScheme());
     }
 
-    private LogStatus.Member self(MemberList members) {
-        var known = members.member(raft.self());
-        return known != null
-                ? known
-                : new LogStatus.Member(
-                        identity.memberId(raft.self()),
-                        settings.self(),
-                        settings.peerScheme() + settings.selfPeer().address(),
-                        settings.clientUrls(),
-                        true);
-    }
-
     private void requireOperational() {
         var failure = adapter.failure();
         if (failure != null) {
@@ -374,10 +360,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         calls.purge();
     }
 
-    /**
-     * Ratis does not depose a leader that cannot write, which prevents the election of one that
-     * can. A single member keeps serving reads.
-     */
+    /** Ratis keeps a leader that cannot write. Only a single member stays, to serve reads. */
     private void stopParticipating() {
         if (!raft.isSingleMember()) {
             threads.close(raft.division());
@@ -391,8 +374,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    @SuppressWarnings(
-            "NullAway") // a single member may become leader before the constructor finishes
+    @SuppressWarnings("NullAway") // a single member may lead before the constructor finishes
     private void stepDownIfUrlIsStale() {
         if (changes == null || settings.transport() == null) {
             return;
@@ -456,9 +438,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    /**
-     * The dependencies of {@link PeerCallHandler}. They are not accessed until all are initialized.
-     */
+    /** The dependencies of {@link PeerCallHandler}, accessed only once all are initialized. */
     private final class PeerHandlerDependencies implements PeerCallHandler.Dependencies {
 
         @Override
