@@ -396,7 +396,7 @@
         <kaptan.tests.without/>
       </properties>
     </profile>
-    <!-- What Maven Central asks for: docs/releasing.md. -->
+    <!-- What Maven Central asks for: docs/how-to/release.md. -->
     <profile>
       <id>release</id>
       <build>

@@ -1,7 +1,7 @@
 # The cluster of docker-compose.yml with three members of the store, of which any one may fail:
 #   docker compose -f docker-compose.yml -f cli/compose/members.yml up --build -d --wait
 #   docker compose -f docker-compose.yml -f cli/compose/members.yml kill state-2
-# For a new cluster: a store that has one member grows as docs/runbooks/members.md says.
+# For a new cluster: a store that has one member grows as docs/how-to/store-members.md says.
 x-member: &member
   KAPTAN_STATE_PEER_LISTEN: 0.0.0.0:2380
   KAPTAN_STATE_PEER_TLS_CERTIFICATE: /keys/etcd-peer.crt

@@ -20,7 +20,7 @@ class WebUiMapTest {
     private static final String RIGHT = "\uE014";
     private static final String ENTER = "\uE007";
     private static final String COUNT = "document.querySelectorAll(\"%s\").length";
-    private static final Path DOCS = Path.of("../../docs");
+    private static final Path DOCS = Path.of("../../docs/images");
 
     @TempDir static Path folder;
     private static WebUiTestCluster cluster;

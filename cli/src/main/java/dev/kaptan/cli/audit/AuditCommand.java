@@ -148,7 +148,7 @@ public final class AuditCommand implements Callable<Integer> {
                     "there is no audit log "
                             + file
                             + ": put a policy in audit-policy.yaml in the data directory and"
-                            + " restart the cluster (docs/runbooks/audit.md)");
+                            + " restart the cluster (docs/how-to/audit.md)");
         }
         return file;
     }

@@ -40,13 +40,13 @@ final class ServerChecks {
                         "1.2.16",
                         "an audit log is written",
                         Result.WARN,
-                        "put a policy in %s and restart the cluster (docs/runbooks/audit.md)",
+                        "put a policy in %s and restart the cluster (docs/how-to/audit.md)",
                         evidence -> evidence.violationsOf("1.2.16")),
                 check(
                         "1.2.27",
                         "new Secrets are encrypted in the store",
                         "give %s a provider other than identity"
-                                + " (docs/runbooks/encrypt-secrets.md)"),
+                                + " (docs/how-to/encrypt-secrets.md)"),
                 check(
                         "1.2.28",
                         "all Secrets are encrypted in the store",

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 
 import javax.tools.ToolProvider;
 
-/** Runs the first example of docs/junit.md, verbatim, on older JVMs that projects use. */
+/** Runs the first example of docs/tutorials/junit.md, verbatim, on older JVMs that projects use. */
 class OlderJavaTest {
 
-    private static final Path GUIDE = Path.of("../../docs/junit.md");
+    private static final Path GUIDE = Path.of("../../docs/tutorials/junit.md");
 
     /** Runs test classes as build tools do, exiting the JVM regardless of leftover threads. */
     private static final String RUN =

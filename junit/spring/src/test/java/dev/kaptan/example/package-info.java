@@ -1,2 +1,2 @@
-/** The example from docs/junit.md: a Spring Boot application and its test. */
+/** The example from docs/tutorials/junit.md: a Spring Boot application and its test. */
 package dev.kaptan.example;

@@ -24,9 +24,9 @@ class DocumentsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/life-of-a-request.md",
-                "docs/life-of-a-pod.md",
-                "docs/state-service.md"
+                "docs/concepts/life-of-a-request.md",
+                "docs/concepts/life-of-a-pod.md",
+                "docs/concepts/state-service.md"
             })
     void everyClassThatADocumentNamesExists(String document) throws IOException {
         var text = Files.readString(SourceTree.ROOT.resolve(document));
@@ -82,17 +82,17 @@ class DocumentsTest {
         return List.of(
                 "README.md",
                 "CONTRIBUTING.md",
-                "docs/architecture.md",
-                "docs/coverage.md",
-                "docs/life-of-a-request.md",
-                "docs/life-of-a-pod.md",
-                "docs/performance.md",
-                "docs/performance-store.md",
-                "docs/state-proof.md",
-                "docs/state-service.md",
-                "docs/track-record.md",
-                "docs/dependencies.md",
-                "docs/ui.md");
+                "docs/concepts/architecture.md",
+                "docs/reference/compatibility.md",
+                "docs/concepts/life-of-a-request.md",
+                "docs/concepts/life-of-a-pod.md",
+                "docs/reference/performance.md",
+                "docs/reference/performance.md",
+                "docs/concepts/store-robustness.md",
+                "docs/concepts/state-service.md",
+                "docs/concepts/track-record.md",
+                "docs/reference/dependencies.md",
+                "docs/how-to/web-ui.md");
     }
 
     private static boolean exists(String name) {

@@ -1,2 +1,2 @@
-/** The example from docs/junit.md: an operator, its custom resource and its test. */
+/** The example from docs/tutorials/junit.md: an operator, its custom resource and its test. */
 package dev.kaptan.junit.example;

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 
 /**
  * Measures how long ten single-container Pods take to start, alternating between the embedded
- * engine and Docker; {@code docs/performance.md} has the command.
+ * engine and Docker; {@code docs/reference/performance.md} has the command.
  */
 final class PodStartBenchmark {
 

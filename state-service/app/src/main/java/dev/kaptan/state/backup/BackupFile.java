@@ -18,7 +18,7 @@ import java.util.HexFormat;
 
 /**
  * A backup on disk, as Maintenance.Snapshot streams it: a snapshot of the store, zeros up to a
- * multiple of 512 bytes, and the SHA-256 of everything before (docs/state-format.md).
+ * multiple of 512 bytes, and the SHA-256 of everything before (docs/reference/state-format.md).
  */
 public record BackupFile(Path path) {
 

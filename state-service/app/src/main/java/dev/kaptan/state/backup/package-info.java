@@ -1,4 +1,4 @@
-/** The backup format streamed by Maintenance.Snapshot (docs/state-format.md). */
+/** The backup format streamed by Maintenance.Snapshot (docs/reference/state-format.md). */
 @NullMarked
 package dev.kaptan.state.backup;
 

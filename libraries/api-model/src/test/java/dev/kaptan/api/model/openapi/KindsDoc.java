@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Generates {@code docs/kinds.md}, with one row per resource of upstream's stable versions. */
+/** Generates {@code docs/reference/kinds.md}, with one row per resource of upstream's stable versions. */
 final class KindsDoc {
 
     private static final Set<String> ALL =

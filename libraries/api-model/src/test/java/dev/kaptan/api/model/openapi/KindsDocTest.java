@@ -23,7 +23,7 @@ import java.util.Map;
 class KindsDocTest {
 
     private static final Path UPSTREAM = Path.of("src/test/resources/upstream");
-    private static final Path PAGE = Path.of("../../docs/kinds.md");
+    private static final Path PAGE = Path.of("../../docs/reference/kinds.md");
 
     private static final String COMMAND =
             "mvn -pl libraries/api-model -am test -Dtest=KindsPageTest -Dkaptan.rewrite=golden"
@@ -32,7 +32,7 @@ class KindsDocTest {
     private static final String INTRODUCTION =
             """
             # Kinds
-            What Kaptan serves of the stable API of Kubernetes v1.36. [Coverage](coverage.md) tells what it does with it.
+            What Kaptan serves of the stable API of Kubernetes v1.36. [Coverage](compatibility.md) tells what it does with it.
             `%s`
             writes this page from the declarations in `libraries/api-model/src/main/kinds`, an extract of Kubernetes' OpenAPI document and `libraries/api-model/src/test/resources/upstream/left-out.txt`.
 
