@@ -24,8 +24,6 @@ import java.time.Duration;
  *     missing; null creates none
  * @param rootCa the PEM file published in every namespace as {@code kube-root-ca.crt}; null
  *     publishes none
- * @param clusterSigning the CA that signs CertificateSigningRequests; null leaves them to an
- *     external signer
  * @param writesAtOnce the maximum number of concurrent writes across all controllers
  * @param nodeMonitorGracePeriod how long a Node may go without a heartbeat before it is considered
  *     unreachable
@@ -72,7 +70,7 @@ public record ControllerProperties(
     }
 
     /**
-     * The CA that signs CertificateSigningRequests.
+     * The CA that signs CertificateSigningRequests. If absent, an external signer must do so.
      *
      * @param certificate the PEM file of the CA
      * @param key the PEM file of its private key

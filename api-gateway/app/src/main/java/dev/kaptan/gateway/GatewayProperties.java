@@ -27,12 +27,8 @@ import java.util.Set;
  * @param listen the address of the HTTPS server; port 0 picks a free port
  * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration} file, shared by all
  *     gateways of a store and reloaded at runtime. If absent, objects are stored unencrypted
- * @param audit if absent, auditing is disabled
  * @param authenticationConfig upstream's {@code AuthenticationConfiguration} file with identity
  *     providers
- * @param oidc a single identity provider, as an alternative to that file
- * @param authenticationTokenWebhook the optional webhook for tokens that no other authenticator
- *     recognizes
  * @param authorizationConfig upstream's {@code AuthorizationConfiguration} file with the
  *     authorizers and their order. The default is {@code Node}, then {@code RBAC}
  * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of type {@code ABAC}
@@ -99,8 +95,12 @@ public record GatewayProperties(
      * Upstream's {@code PodSecurityConfiguration}. Levels are written as {@code baseline:latest} or
      * {@code restricted:v1.30} and apply to Namespaces without labels.
      *
-     * @param exemptNamespaces namespaces whose Pods are not checked; the same applies to the Pods
-     *     of {@code exemptUsers}
+     * @param enforce the level whose violations are rejected
+     * @param audit the level whose violations are audited
+     * @param warn the level whose violations cause a warning
+     * @param exemptNamespaces namespaces whose Pods are not checked
+     * @param exemptUsers users whose Pods are not checked
+     * @param exemptRuntimeClasses RuntimeClasses whose Pods are not checked
      */
     public record PodSecurity(
             @DefaultValue(PRIVILEGED) String enforce,
@@ -137,7 +137,13 @@ public record GatewayProperties(
         }
     }
 
-    /** PEM files: the server's certificate chain and key, and the client CA. */
+    /**
+     * The PEM files of the HTTPS server.
+     *
+     * @param certificate the serving certificate chain
+     * @param key the private key of that certificate
+     * @param clientCa the CAs of client certificates
+     */
     public record Tls(Path certificate, Path key, Path clientCa) {
         public Tls {
             PropertyChecks.requireFile("tls.certificate", certificate);
@@ -147,9 +153,11 @@ public record GatewayProperties(
     }
 
     /**
-     * The etcd v3 endpoints.
+     * The connection to the store.
      *
-     * @param certificate the client certificate, with {@code key}, if the store requires one
+     * @param endpoints the URLs of its etcd v3 endpoints
+     * @param certificate the client certificate, if the store requires one
+     * @param key the private key of that certificate
      * @param ca the CA of the servers; only for https
      */
     public record Store(
@@ -186,8 +194,10 @@ public record GatewayProperties(
     /**
      * The settings for service account tokens.
      *
+     * @param signingKey the PEM file of the key that signs tokens
      * @param verificationKey defaults to the signing key's path with {@code .pub} instead of {@code
      *     .key}
+     * @param issuer the {@code iss} claim of tokens
      */
     public record ServiceAccount(
             Path signingKey,
@@ -213,9 +223,10 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code --audit-policy-file} and {@code --audit-log-*}.
+     * Upstream's {@code --audit-*} flags. If absent, auditing is disabled.
      *
-     * @param logPath if absent, events go only to the webhook
+     * @param policyFile the audit policy
+     * @param logPath the log file; if absent, events go only to the webhook
      * @param logMaxsize the maximum size of one file in megabytes
      * @param logMaxbackup the number of rotated files to keep; 0 keeps all
      */
@@ -252,7 +263,9 @@ public record GatewayProperties(
      * @param batchBufferSize the number of events to buffer before dropping new ones
      * @param batchMaxSize the maximum number of events per batch
      * @param batchMaxWait how long to wait for a batch to fill
+     * @param batchThrottleEnable whether batches are rate-limited
      * @param batchThrottleQps the average number of batches per second
+     * @param batchThrottleBurst the maximum number of batches in a burst
      */
     public record AuditWebhook(
             Path configFile,
@@ -292,9 +305,17 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code --oidc-*}; see {@link OidcSettings}.
+     * Upstream's {@code --oidc-*} flags: one identity provider, instead of a configuration file.
      *
-     * @param requiredClaim each as {@code claim=value}
+     * @param issuerUrl the provider's HTTPS URL
+     * @param clientId the audience of its tokens
+     * @param usernameClaim the claim with the user name
+     * @param usernamePrefix the prefix for user names
+     * @param groupsClaim the claim with the user's groups
+     * @param groupsPrefix the prefix for group names
+     * @param signingAlgs the accepted signature algorithms
+     * @param requiredClaim required claims, each as {@code claim=value}
+     * @param caFile the CA of the provider's serving certificate
      */
     public record Oidc(
             String issuerUrl,
@@ -342,7 +363,7 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code --authentication-token-webhook-*}.
+     * The optional webhook for tokens that no other authenticator recognizes.
      *
      * @param configFile a file in kubeconfig format
      * @param cacheTtl how long a response is cached
@@ -364,8 +385,11 @@ public record GatewayProperties(
     }
 
     /**
-     * The client certificate for kubelets and the CA that verifies them. If absent, streams to
-     * nodes are unavailable.
+     * The credentials for kubelets. If absent, streams to nodes are unavailable.
+     *
+     * @param certificate the client certificate
+     * @param key the private key of that certificate
+     * @param ca the CA that verifies kubelets
      */
     public record Kubelet(Path certificate, Path key, Path ca) {
         public Kubelet {
@@ -379,8 +403,9 @@ public record GatewayProperties(
      * The credentials with which this server authenticates to extension API servers (APIServices),
      * which then trust the user that it reports. If absent, they cannot authenticate it.
      *
-     * @param certificate presented to them, with {@code key}; signed by {@code ca} for this purpose
-     *     only
+     * @param certificate the client certificate
+     * @param key the private key of that certificate
+     * @param ca the CA of that certificate, used for no other purpose
      */
     public record FrontProxy(Path certificate, Path key, Path ca) {
         public FrontProxy {
@@ -412,6 +437,8 @@ public record GatewayProperties(
      * Concurrency and resource limits, with upstream's defaults. Priority levels share the sum of
      * {@code max-requests-inflight} and {@code max-mutating-requests-inflight}.
      *
+     * @param reading upstream's limit for concurrent reads
+     * @param mutating upstream's limit for concurrent writes
      * @param requests the timeout for requests other than watches and streams
      * @param fullHeap the fraction of the heap that live objects may use before new objects are
      *     rejected

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 
 /**
  * Tests the web UI's map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} also
- * regenerates the screenshots in {@code docs/}.
+ * regenerates the screenshots in {@code docs/images/}.
  */
 class WebUiMapTest {
 

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of the state service; {@link SettingsFactory} converts them for each part.
+ * The settings of the state service.
  *
- * @param engine the storage engine: {@code ratis}, a Raft log on the local disk, or the name of an
- *     {@link StorageEnginePlugin}
+ * @param engine the storage engine: {@code ratis}, a Raft log on the local disk, or the name of a
+ *     plugin such as {@code postgresql}
  * @param dataDir directory of the log and the snapshots
  * @param listen {@code host:port} for clients
  * @param name this member's name
@@ -89,14 +89,20 @@ public record StateProperties(
     /**
      * PEM files for client TLS: certificate and key, or neither for plaintext.
      *
-     * @param clientCa CA for client certificates, or null if none are required. It is a String
-     *     because an empty Path would bind as null and admit every client
+     * @param certificate the serving certificate
+     * @param key the private key of that certificate
+     * @param clientCa the CA of client certificates; if absent, none are required
      */
+    // clientCa is a String because an empty Path would bind as null and admit every client.
     public record Tls(@Nullable Path certificate, @Nullable Path key, @Nullable String clientCa) {}
 
     /**
      * PEM files for peer TLS: all three, or none for plaintext. The certificate is used as both
      * server and client certificate; its names must cover the hosts in {@code initial-cluster}.
+     *
+     * @param certificate this member's certificate
+     * @param key the private key of that certificate
+     * @param ca the CA of the other members' certificates
      */
     public record PeerTls(@Nullable Path certificate, @Nullable Path key, @Nullable Path ca) {}
 

@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 class DocumentsTest {
 
@@ -19,7 +25,9 @@ class DocumentsTest {
             Pattern.compile("`([a-z]+(?:\\.[a-z0-9]+)*\\.[A-Z]\\w+)`");
     private static final Pattern TEST_NAME =
             Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)\\)");
+    private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
     @ParameterizedTest
     @ValueSource(
@@ -28,9 +36,8 @@ class DocumentsTest {
                 "docs/concepts/life-of-a-pod.md",
                 "docs/concepts/state-service.md"
             })
-    void everyClassThatADocumentNamesExists(String document) throws IOException {
-        var text = Files.readString(SourceTree.ROOT.resolve(document));
-        var names = CLASS_NAME.matcher(text).results().map(found -> found.group(1)).toList();
+    void everyClassThatADocumentNamesExists(String document) {
+        var names = find(CLASS_NAME, SourceTree.ROOT.resolve(document));
 
         assertThat(names).isNotEmpty();
         assertThat(names.stream().filter(name -> !exists("dev.kaptan." + name))).isEmpty();
@@ -48,10 +55,9 @@ class DocumentsTest {
             }
         }
         for (var document : documents()) {
-            var text = Files.readString(SourceTree.ROOT.resolve(document));
             var missing =
                     TEST_NAME
-                            .matcher(text)
+                            .matcher(Files.readString(document))
                             .results()
                             .filter(name ->
                                     !classes.contains(name.group(1))
@@ -64,35 +70,87 @@ class DocumentsTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("documents")
+    void everyLinkInADocumentResolves(Path document) {
+        assertThat(find(LINK, document).stream().filter(link -> !resolves(document, link)))
+                .as("dead links of " + document)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reference/cli.md, true",
+        "reference/cli.md#kaptan-up, true",
+        "reference/missing.md, false",
+        "reference/cli.md#missing, false",
+        "#missing, false"
+    })
+    void aLinkNeedsItsFileAndItsHeading(String link, boolean resolves) {
+        assertThat(resolves(SourceTree.ROOT.resolve("docs/README.md"), link)).isEqualTo(resolves);
+    }
+
     @Test
-    void everyLinkInADocumentResolves() throws IOException {
-        for (var document : documents()) {
-            var file = SourceTree.ROOT.resolve(document);
-            var dead =
-                    LINK.matcher(Files.readString(file))
-                            .results()
-                            .map((MatchResult found) -> found.group(1))
-                            .filter(link -> !Files.exists(file.resolveSibling(link)))
-                            .toList();
-            assertThat(dead).as("links of " + document).isEmpty();
+    void everyPageThatTheCodeNamesExists() throws IOException {
+        assertThat(SourceTree.javaFiles().stream().flatMap(file -> find(PAGE, file).stream()))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(SourceTree.ROOT.resolve(page)).exists());
+    }
+
+    @Test
+    void everyPageIsInAnIndex() throws IOException {
+        var docs = SourceTree.ROOT.resolve("docs");
+        var listed = new HashSet<>(List.of(docs.resolve("README.md")));
+        for (var index : List.of(docs.resolve("README.md"), docs.resolve("adr/README.md"))) {
+            find(LINK, index).forEach(link -> listed.add(index.resolveSibling(link)));
+        }
+        assertThat(documents().stream().filter(page -> page.startsWith(docs)))
+                .filteredOn(page -> !listed.contains(page))
+                .isEmpty();
+    }
+
+    private static List<Path> documents() throws IOException {
+        var others =
+                Stream.of(
+                                "README.md",
+                                "CHANGELOG.md",
+                                "CONTRIBUTING.md",
+                                "SECURITY.md",
+                                "findings/README.md")
+                        .map(SourceTree.ROOT::resolve);
+        try (var files = Files.walk(SourceTree.ROOT.resolve("docs"), 2)) {
+            var pages = files.filter(file -> file.toString().endsWith(".md")).sorted();
+            return Stream.concat(others, pages).toList();
         }
     }
 
-    private static List<String> documents() {
-        return List.of(
-                "README.md",
-                "CONTRIBUTING.md",
-                "docs/concepts/architecture.md",
-                "docs/reference/compatibility.md",
-                "docs/concepts/life-of-a-request.md",
-                "docs/concepts/life-of-a-pod.md",
-                "docs/reference/performance.md",
-                "docs/reference/performance.md",
-                "docs/concepts/store-robustness.md",
-                "docs/concepts/state-service.md",
-                "docs/concepts/track-record.md",
-                "docs/reference/dependencies.md",
-                "docs/how-to/web-ui.md");
+    private static boolean resolves(Path document, String link) {
+        var parts = link.split("#", 2);
+        var target = parts[0].isEmpty() ? document : document.resolveSibling(parts[0]);
+        if (!Files.exists(target)) {
+            return false;
+        }
+        return parts.length == 1
+                || find(HEADING, target).stream()
+                        .map(DocumentsTest::anchor)
+                        .anyMatch(parts[1]::equals);
+    }
+
+    /** Returns the anchor that GitHub gives a heading. */
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
+    }
+
+    /** Returns the first group of every match in a file. */
+    private static List<String> find(Pattern pattern, Path file) {
+        try {
+            return pattern.matcher(Files.readString(file))
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean exists(String name) {

@@ -50,7 +50,9 @@ class RatisLogTest extends ReplicatedLogContract {
         assertThat(host.entries()).startsWith("a0").endsWith("a24", "b").hasSize(26);
     }
 
-    /** Later versions must read older directories. docs/reference/state-format.md lists these names. */
+    /**
+     * Later versions must read older directories. docs/reference/state-format.md lists these names.
+     */
     @Test
     void keepsTheNamesOfItsFiles() throws IOException {
         log.append(bytes("a"));

@@ -13,6 +13,8 @@ import java.time.Duration;
  *
  * @param url {@code jdbc:postgresql://host:port/database}, with driver options such as {@code
  *     sslmode}
+ * @param username the database user
+ * @param password the password of that user
  * @param schema the schema for the tables, one per cluster
  * @param pollInterval how often an instance sends a heartbeat and polls for entries that it was not
  *     notified of

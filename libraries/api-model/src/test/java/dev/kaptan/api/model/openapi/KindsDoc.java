@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Generates {@code docs/reference/kinds.md}, with one row per resource of upstream's stable versions. */
+/**
+ * Generates {@code docs/reference/kinds.md}, with one row per resource of upstream's stable
+ * versions.
+ */
 final class KindsDoc {
 
     private static final Set<String> ALL =
@@ -34,12 +37,12 @@ final class KindsDoc {
 
     String text(String introduction) {
         var page = new StringBuilder(introduction);
-        page.append("\n| kind | operations | parts | fields that do nothing, and why |\n");
+        page.append("\n| Kind | Verbs | Subresources | Fields without effect |\n");
         page.append("|---|---|---|---|\n");
         upstream.resources().keySet().stream()
                 .filter(name -> !name.substring(name.indexOf(" ")).contains("/"))
                 .forEach(name -> page.append(row(name)));
-        page.append("\n## Why\n");
+        page.append("\n## Reasons\n\n");
         for (int i = 0; i < apiList.reasons().size(); i++) {
             page.append(i + 1).append(". ").append(apiList.reasons().get(i)).append('\n');
         }
@@ -106,7 +109,7 @@ final class KindsDoc {
                     if (reason != null) {
                         add(found, reason, "`" + path + field + "`");
                     } else if (target.equals(PODS)) {
-                        add(found, 0, "those of Pods in `" + path + field + "`");
+                        add(found, 0, "Pod fields in `" + path + field + "`");
                     } else {
                         collect(target, path + field + ".", above, found);
                     }

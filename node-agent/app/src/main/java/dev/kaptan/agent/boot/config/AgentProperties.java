@@ -22,12 +22,11 @@ import java.util.Map;
  * @param dockerHost {@code unix:///path} or {@code tcp://host:port}
  * @param containerRuntimeEndpoint {@code unix:///path} of a CRI runtime with a CNI network, such as
  *     containerd or CRI-O; overrides {@code dockerHost}
- * @param engineDir directory of Kaptan's bundled container engine, which {@code ./kaptan up} uses
- *     when Docker is missing; overrides both
+ * @param engineDir directory of the embedded container engine; overrides {@code dockerHost} and
+ *     {@code containerRuntimeEndpoint}
  * @param simulated whether containers are simulated: Pods become ready, but nothing is executed;
  *     overrides all engine settings
  * @param listen host and port of the kubelet API
- * @param tls serving certificate and client CA of the kubelet API
  * @param allowedClients common names of the client certificates that may use the API
  * @param network name of the bridge shared by the Pods of all nodes on this engine
  * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet
@@ -83,8 +82,12 @@ public record AgentProperties(
     private static final String DNS_NAME = "[a-z0-9]([-a-z0-9.]*[a-z0-9])?";
 
     /**
-     * The PEM files for TLS. Without them, any user on the host could run commands in every
-     * container.
+     * The PEM files of the kubelet API. Without them, any user on the host could run commands in
+     * every container.
+     *
+     * @param certificate the serving certificate
+     * @param key the private key of that certificate
+     * @param clientCa the CA of client certificates
      */
     public record Tls(Path certificate, Path key, Path clientCa) {
         @SuppressWarnings("ConstantValue") // the binder passes null for absent properties

@@ -13,6 +13,7 @@ import java.time.Duration;
  *
  * @param evictionHard thresholds below which Pods are evicted immediately; empty to disable
  * @param evictionSoft thresholds that may be crossed for up to {@code evictionSoftGracePeriod}
+ * @param evictionSoftGracePeriod how long a soft threshold may be crossed
  * @param evictionMinimumReclaim the margin above a threshold that ends the pressure, such as {@code
  *     nodefs.available=500Mi,imagefs.available=2Gi}
  * @param evictionMaxPodGracePeriod the grace period of Pods evicted for {@code evictionSoft}

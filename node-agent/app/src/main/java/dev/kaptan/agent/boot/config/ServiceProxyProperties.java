@@ -10,7 +10,8 @@ import java.util.Set;
 /**
  * Settings of the host's service proxy. Only one of several agents on a host runs it.
  *
- * @param enabled requires the {@code nft} command, and root or a Docker engine
+ * @param enabled whether this agent runs the proxy; requires {@code nft}, and root or a Docker
+ *     engine
  * @param table name of the nftables table with the rules; must differ between clusters on one host
  * @param serviceCidr range of cluster IPs, as configured in the gateway
  * @param loadBalancerCidr address range for LoadBalancer Services, as configured in the

@@ -1,0 +1,102 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.kaptan.cli.cluster.FreePorts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the {@code sh} blocks of each tutorial in one shell, as a user of the archive would. A block
+ * after a {@code not run} comment is skipped.
+ */
+class TutorialsIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+    private static final Pattern BLOCK =
+            Pattern.compile("(<!-- not run: [^\n]*\n)?```sh\n(.*?)```", Pattern.DOTALL);
+
+    @TempDir private Path home;
+
+    /** Puts the current build on the PATH, with free ports instead of the default ones. */
+    @BeforeEach
+    void install() throws IOException {
+        assumeThat(ExternalTools.kubectlInstalled()).as("kubectl is installed").isTrue();
+        var ports = FreePorts.find(3);
+        var kaptan = Files.createDirectory(home.resolve("bin")).resolve("kaptan");
+        Files.writeString(
+                kaptan,
+                """
+                #!/bin/sh
+                [ "$1" != up ] || set -- "$@" --port %d --state-port %d
+                exec sh "$BUILD/bin/kaptan" "$@"
+                """
+                        .formatted(ports.api(), ports.state()));
+        Files.setPosixFilePermissions(kaptan, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @AfterEach
+    void deleteTheClusterOfAFailedTutorial() {
+        if (Files.exists(home.resolve("data/kaptan/default"))) {
+            run("kaptan reset");
+        }
+    }
+
+    @Test
+    void gettingStarted() throws IOException {
+        assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
+
+        assertThat(follow("getting-started.md")).contains("Hello from hello-", "/ui");
+        assertThat(home.resolve("data/kaptan/default")).doesNotExist();
+        assertThat(Files.readString(home.resolve("kubeconfig"))).doesNotContain("kaptan");
+    }
+
+    @Test
+    void scheduling() throws IOException {
+        var output = follow("scheduling.md");
+
+        assertThat(output).contains("node/node-3 drained", "pod/database condition met");
+        assertThat(output.substring(output.lastIndexOf("ROLES")))
+                .as("the nodes and Pods after the snapshot is loaded")
+                .contains("web-", "node-3")
+                .doesNotContain("SchedulingDisabled", "database");
+    }
+
+    private String follow(String tutorial) throws IOException {
+        var page = Files.readString(TestCluster.ROOT.resolve("docs/tutorials").resolve(tutorial));
+        return run(
+                BLOCK.matcher(page)
+                        .results()
+                        .filter(block -> block.group(1) == null)
+                        .map(block -> block.group(2))
+                        .collect(Collectors.joining()));
+    }
+
+    private String run(String script) {
+        return ExternalCommand.of("bash", "-euxo", "pipefail", "-c", script)
+                .in(home)
+                .with(
+                        Map.of(
+                                "PATH", home.resolve("bin") + ":" + System.getenv("PATH"),
+                                "BUILD", TestCluster.ROOT.resolve("cli/target/kaptan").toString(),
+                                "XDG_DATA_HOME", home.resolve("data").toString(),
+                                "XDG_CACHE_HOME", home.resolve("cache").toString(),
+                                "KUBECONFIG", home.resolve("kubeconfig").toString(),
+                                "KAPTAN_NO_AOT", "yes"))
+                .run(TIMEOUT)
+                .orThrow();
+    }
+}
