@@ -1,4 +1,4 @@
-# The five services as processes of their own, with one node on the engine that runs this file.
+# Runs the five services as separate processes, with one node on the same Docker engine.
 #
 #   docker compose up --build -d --wait
 #   docker compose run --rm -T kubeconfig > kubeconfig
@@ -30,7 +30,7 @@ services:
       - --service-address=10.128.0.1
       - --node=node-1
       - --keys=/keys
-    # Each service reads its own keys; those of the authorities stay here.
+    # Each service gets only its own keys. The CA keys stay here.
     volumes:
       - pki:/pki
       - state-keys:/keys/state
@@ -85,7 +85,7 @@ services:
       default: {}
       pods: {ipv4_address: 10.245.255.9}
 
-  # Ends when the API answers. What starts after it makes `up --wait` wait for that, and costs nothing later, as a health check would.
+  # Exits when the API is ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
   ready:
     <<: *kaptan
     restart: "no"
@@ -116,8 +116,8 @@ services:
       - --kaptan.controller.root-ca=/keys/ca.crt
     volumes: [controller-keys:/keys:ro]
 
-  # The agent and the engine must mean the same by a path: volumes of Pods lie below one that both see. The host's network lets it serve names,
-  # Services and Ingresses; it changes the host's rules through the engine, and takes them back when it ends.
+  # Pod volumes must have the same path for the agent and the engine. The host network lets the agent serve DNS, Services
+  # and Ingresses. It changes the host's packet rules through the engine, and reverts them on exit.
   agent:
     <<: *kaptan
     depends_on:
@@ -149,7 +149,7 @@ services:
       - /var/lib/kaptan-compose:/var/lib/kaptan-compose
     network_mode: host
     extra_hosts: ["gateway:10.245.255.9"]
-    # Killed before it has taken them back, it would leave the rules on the host.
+    # Allows time to remove the packet rules from the host.
     stop_grace_period: 1m
 
   # docker compose run --rm -T kubeconfig > kubeconfig
@@ -163,7 +163,7 @@ services:
     volumes: [admin-keys:/keys:ro]
 
 networks:
-  # Pods' own network; the gateway is on it, so that both reach each other. It has an address that no node hands out.
+  # The Pod network. The gateway joins it to reach Pods, with an address outside every node's range.
   pods:
     name: kaptan-compose-pods
     ipam:

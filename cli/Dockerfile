@@ -1,6 +1,6 @@
-# One image for the five services; each container starts the one that its command names.
+# One image for all five services. The container's command selects the service.
 #
-# Where no registry is reached, build the jars outside (./kaptan version) and copy them:
+# Without access to a registry, build the jars on the host (./kaptan version) and copy them:
 #   docker build -f cli/Dockerfile --build-arg SOURCE=prebuilt .
 ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
 ARG RUNTIME_IMAGE=eclipse-temurin:25-jre
@@ -20,10 +20,10 @@ FROM ${SOURCE} AS distribution
 FROM ${RUNTIME_IMAGE}
 COPY --from=distribution /kaptan/lib /opt/kaptan/lib
 COPY --from=distribution /kaptan/postgresql /opt/kaptan/postgresql
-# Memory goes back at rest, as ./kaptan has it; the young generation is bounded, because at rest all of it is touched in time.
+# An idle JVM returns memory, as in a standalone cluster. The young generation is limited, because all of it eventually becomes resident.
 ENV JAVA_TOOL_OPTIONS="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms48m -XX:MaxNewSize=48m -Xss512k -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:MarkSweepDeadRatio=0 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=60000 -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes="
-# A cache of loaded and linked classes (JEP 514) halves what a start costs. Training starts all five services once, and the store alone, for a
-# cache of its own that takes less of the memory of each member.
+# An AOT cache (JEP 514) halves the startup time. One training run starts all five services. Another starts only the store, whose
+# smaller cache saves memory in each member.
 RUN java -XX:AOTCacheOutput=/opt/kaptan/kaptan.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train \
     && java -XX:AOTCacheOutput=/opt/kaptan/dev.kaptan.state.StateApplication.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train --store
 COPY cli/image-entrypoint /opt/kaptan/entrypoint

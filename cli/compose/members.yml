@@ -1,7 +1,7 @@
-# The cluster of docker-compose.yml with three members of the store, of which any one may fail:
+# Runs the cluster of docker-compose.yml with three store members, which tolerates the loss of one:
 #   docker compose -f docker-compose.yml -f cli/compose/members.yml up --build -d --wait
 #   docker compose -f docker-compose.yml -f cli/compose/members.yml kill state-2
-# For a new cluster: a store that has one member grows as docs/how-to/store-members.md says.
+# For new clusters only. To grow an existing store, see docs/how-to/store-members.md.
 x-member: &member
   KAPTAN_STATE_PEER_LISTEN: 0.0.0.0:2380
   KAPTAN_STATE_PEER_TLS_CERTIFICATE: /keys/etcd-peer.crt
@@ -10,7 +10,7 @@ x-member: &member
   KAPTAN_STATE_INITIAL_CLUSTER: state=https://state:2380,state-2=https://state-2:2380,state-3=https://state-3:2380
 
 services:
-  # The certificates have to name all of them.
+  # The certificates must name all members.
   pki:
     command:
       - dev.kaptan.cli.Main

@@ -1,4 +1,4 @@
-# The cluster of docker-compose.yml with its state in PostgreSQL:
+# Runs the cluster of docker-compose.yml with its state in PostgreSQL:
 #   docker compose -f docker-compose.yml -f cli/compose/postgres.yml up --build -d --wait
 services:
   database:
@@ -10,7 +10,7 @@ services:
       POSTGRES_PASSWORD: ${KAPTAN_DATABASE_PASSWORD:-kaptan}
     volumes: [database:/var/lib/postgresql/data]
     healthcheck:
-      # By network, for the server that prepares a new data directory listens on its socket alone.
+      # Check over TCP: while it initializes a data directory, the server listens only on its socket.
       test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "kaptan", "-d", "kaptan"]
       interval: 1s
       timeout: 3s

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kaptan
-description: A Kubernetes-API-compatible control plane on the JVM, inside an existing cluster
+description: A Kubernetes-compatible control plane for the JVM that runs inside an existing cluster
 type: application
 version: 0.1.0
 appVersion: 0.1.0

@@ -1,19 +1,19 @@
-# One image has all services; see cli/Dockerfile.
+# One image contains all services; see cli/Dockerfile.
 image:
   repository: kaptan
   tag: latest
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The URL in the administrator's kubeconfig. By default the way of `kubectl port-forward`.
+# The server URL in the administrator's kubeconfig. The default works with `kubectl port-forward`.
 server: https://127.0.0.1:6443
-# More names and addresses under which the API is reached, such as that of a load balancer.
+# Additional names and IPs for the API server's certificate, such as a load balancer's.
 hosts: []
-# Addresses of the inner cluster's Services and Pods.
+# The Service and Pod CIDRs of the inner cluster.
 serviceCidr: 10.96.0.0/16
 podCidr: 10.244.0.0/16
 
-# Members of the store: 1, 3 or 5. The number is fixed when the release is installed.
+# The number of store members: 1, 3 or 5. It cannot be changed after installation.
 state:
   replicas: 3
   storage: 2Gi
@@ -31,7 +31,7 @@ gateway:
     requests: {cpu: 200m, memory: 320Mi}
     limits: {memory: 1Gi}
 
-# One leads, the others wait.
+# One replica is the leader; the others stand by.
 scheduler:
   replicas: 2
   resources:
@@ -44,14 +44,14 @@ controller:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 512Mi}
 
-# Nodes whose containers only seem to run: their Pods get Ready, and nothing is executed.
+# Simulated nodes: Pods become Ready, but nothing is executed.
 simulatedNodes:
   count: 1
   resources:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 512Mi}
 
-# Logs as text, or as json: one object a line.
+# The log format: text, or json for one object per line.
 loggingFormat: text
 
 nodeSelector: {}

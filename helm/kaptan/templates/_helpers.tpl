@@ -14,7 +14,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ .Values.image.repository }}:{{ .Values.image.tag }}
 {{- end }}
 
-{{/* Names of the store's members, as their certificate has them. */}}
+{{/* The store members' names, as listed in their certificate. */}}
 {{- define "kaptan.members" -}}
 {{- $hosts := list }}
 {{- range $i := until (int .Values.state.replicas) }}
@@ -23,7 +23,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- join "," $hosts }}
 {{- end }}
 
-{{/* What every Pod has in common; the namespace may ask for the restricted level. */}}
+{{/* Settings shared by all Pods. They meet the restricted Pod Security Standard. */}}
 {{- define "kaptan.pod" -}}
 {{- with .Values.imagePullSecrets }}
 imagePullSecrets: {{ toYaml . | nindent 2 }}
@@ -54,7 +54,7 @@ securityContext:
   capabilities: {drop: [ALL]}
 {{- end }}
 
-{{/* Members and copies of one service keep to different nodes where they can. */}}
+{{/* Prefers different nodes for the replicas of one service. */}}
 {{- define "kaptan.spread" -}}
 topologySpreadConstraints:
 - maxSkew: 1

@@ -38,7 +38,7 @@ spec:
         {{- range $service.args }}
         - {{ . }}
         {{- end }}
-        # Probes come from outside the Pod; metrics would need credentials there.
+        # Probes come from outside the Pod. Metrics still require credentials.
         - --server.address=0.0.0.0
         - --management.endpoints.web.exposure.include=health
         - --management.endpoint.health.show-details=never

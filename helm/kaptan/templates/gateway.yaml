@@ -43,7 +43,7 @@ spec:
         - --kaptan.gateway.listen=0.0.0.0:6443
         - --kaptan.gateway.advertise-address=$(POD_IP)
         - --kaptan.gateway.service-cidr={{ .Values.serviceCidr }}
-        {{- /* The Service leads clients here until its endpoints have changed everywhere. */}}
+        {{- /* The Service keeps sending clients here until the endpoint change has propagated. */}}
         - --kaptan.gateway.shutdown.delay-duration=5s
         {{- $stores := list }}
         {{- range $host := splitList "," (include "kaptan.members" .) }}

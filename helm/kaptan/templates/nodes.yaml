@@ -7,7 +7,7 @@ metadata:
   labels: {{ include "kaptan.labels" $ | nindent 4 }}
 spec:
   replicas: 1
-  # Two agents of one name would take turns.
+  # Two agents with the same node name would conflict.
   strategy: {type: Recreate}
   selector:
     matchLabels:

@@ -1,5 +1,5 @@
-# Makes the certificates, and renews those that end within a month at each upgrade. The authorities outlive the release with the Secret
-# {{ .Release.Name }}-pki, as the store's volumes do.
+# Creates the certificates, and on each upgrade renews those that expire within a month. The CAs are kept after an uninstall in the Secret
+# {{ .Release.Name }}-pki, like the store's volumes.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

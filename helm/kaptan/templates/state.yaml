@@ -5,7 +5,7 @@ metadata:
   labels: {{ include "kaptan.labels" . | nindent 4 }}
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready.
+  # Members must resolve each other before they are ready.
   publishNotReadyAddresses: true
   selector:
     {{- include "kaptan.selector" . | nindent 4 }}
@@ -23,7 +23,7 @@ spec:
   serviceName: {{ .Release.Name }}-state
   replicas: {{ .Values.state.replicas }}
   podManagementPolicy: Parallel
-  # A member that has just begun may still be catching up.
+  # A member that has just started may still be catching up.
   minReadySeconds: 10
   selector:
     matchLabels:
@@ -72,7 +72,7 @@ spec:
         - {name: peer, containerPort: 2380}
         - {name: health, containerPort: 2381}
         startupProbe: {tcpSocket: {port: client}, periodSeconds: 2, failureThreshold: 300}
-        # An upgrade takes the next member away only when a leader has reached this one.
+        # A rolling update continues only after a leader has contacted this member.
         readinessProbe: {httpGet: {path: /healthz, port: health}, periodSeconds: 5, timeoutSeconds: 5}
         livenessProbe: {tcpSocket: {port: client}, periodSeconds: 20, failureThreshold: 6}
         resources: {{ toYaml .Values.state.resources | nindent 10 }}

@@ -15,7 +15,7 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{36} - %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- A line a heartbeat or a segment is not news; the services tell what matters. -->
+  <!-- These log every heartbeat and segment. The services log what matters. -->
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="org.eclipse.jetty" level="WARN"/>
   <logger name="org.springframework" level="WARN"/>

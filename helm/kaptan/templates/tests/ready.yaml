@@ -1,4 +1,4 @@
-# Ends well when the API is ready and so are its nodes.
+# Succeeds when the API server and the nodes are ready.
 apiVersion: v1
 kind: Pod
 metadata:

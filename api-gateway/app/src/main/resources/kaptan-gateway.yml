@@ -12,7 +12,7 @@ logging:
   level:
     org.eclipse.jetty: warn
     org.springframework: error
-    # A start that fails is told in one line by the entry class.
+    # The main class reports a failed start in one line.
     org.eclipse.jetty.ee11.webapp: "off"
     org.springframework.boot.SpringApplication: "off"
     org.springframework.boot.diagnostics: "off"

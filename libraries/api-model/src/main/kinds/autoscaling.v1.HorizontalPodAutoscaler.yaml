@@ -1,4 +1,4 @@
-# Stored as autoscaling/v2; what this version has no fields for stands in annotations.
+# Stored as autoscaling/v2. Fields that v1 lacks are kept in annotations.
 group: autoscaling
 version: v1
 kind: HorizontalPodAutoscaler

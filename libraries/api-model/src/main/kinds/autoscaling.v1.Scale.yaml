@@ -1,4 +1,4 @@
-# A body that no path of its own serves.
+# A request or response body without a resource path of its own.
 group: autoscaling
 version: v1
 kind: Scale

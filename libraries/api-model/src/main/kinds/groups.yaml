@@ -1,4 +1,4 @@
-# Upstream's packages of the groups' types, in the order in which discovery lists the groups.
+# The upstream package of each group's types, in discovery order.
 "/v1": io.k8s.api.core.v1
 "apiregistration.k8s.io/v1": io.k8s.kube-aggregator.pkg.apis.apiregistration.v1
 "apps/v1": io.k8s.api.apps.v1

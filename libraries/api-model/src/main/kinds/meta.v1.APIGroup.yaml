@@ -1,4 +1,4 @@
-# A body that no path of its own serves.
+# A request or response body without a resource path of its own.
 group: ""
 package: io.k8s.apimachinery.pkg.apis.meta.v1
 version: v1

@@ -1,4 +1,4 @@
-# Messages that the published descriptors lack: fields by number, as the generator of the index writes them.
+# Messages that the published descriptors lack, with fields by number in the index generator's notation.
 k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIService:
   1: {name: metadata, type: message, message: k8s.io.apimachinery.pkg.apis.meta.v1.ObjectMeta}
   2: {name: spec, type: message, message: k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceSpec}

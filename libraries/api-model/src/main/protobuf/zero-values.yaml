@@ -1,6 +1,6 @@
-# Fields whose empty value ("", 0, false, an empty list) upstream writes, by type: pointers in its Go types, and
-# fields without "omitempty". All others are left out when they are empty. Fields that a schema requires are
-# known already.
+# Fields whose zero value ("", 0, false, an empty list) upstream serializes, by type: Go pointers and
+# fields without "omitempty". All others are omitted when empty. Required fields do not need to be
+# listed.
 AllocatedDeviceStatus: [shareID]
 AppArmorProfile: [localhostProfile]
 AzureDiskVolumeSource: [cachingMode, fsType, kind, readOnly]

@@ -15,18 +15,18 @@ management:
       exposure.include: health,prometheus
   endpoint.health.show-details: always
 logging.level:
-  # Raft's own diary: a line for every step of a start and of a snapshot.
+  # Ratis logs every step of a start and of a snapshot.
   org.apache.ratis: warn
-  # A failed start reaches us as an exception.
+  # A failed start is reported as an exception.
   org.apache.ratis.util.LifeCycle: "off"
-  # Of the PostgreSQL engine: pool, migration and repositories.
-  # A database that is away is reported once by whoever needs it, not by each connection and transaction.
+  # The PostgreSQL engine's pool, migrations and repositories.
+  # The engine reports a database outage once, instead of for each connection and transaction.
   com.zaxxer.hikari: "off"
   org.springframework.transaction.support.TransactionTemplate: "off"
   org.flywaydb: warn
   org.springframework.data: warn
   org.eclipse.jetty: warn
-  # A start that fails is reported in one line by whoever started it.
+  # The caller reports a failed start in one line.
   org.springframework.boot.SpringApplication: "off"
   org.springframework.boot.autoconfigure.logging: error
   org.springframework.boot.web.server.servlet.context: error

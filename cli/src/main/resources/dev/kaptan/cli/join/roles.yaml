@@ -1,4 +1,4 @@
-# Everybody may read how the cluster is reached; the text is signed by each token.
+# Anyone can read cluster-info. Each bootstrap token signs it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: "kubeadm:bootstrap-signer-clusterinfo", namespace: kube-public}
@@ -12,7 +12,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "kubeadm:bootst
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: User, name: "system:anonymous"}
 ---
-# A token asks for the certificate of a node, and gets it without a person.
+# A bootstrap token can request a node certificate, which is approved automatically.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: "kubeadm:kubelet-bootstrap"}
@@ -34,7 +34,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:nodes"}
 ---
-# It looks whether a node of its name is there.
+# A joining host checks whether its node name is taken.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: "kubeadm:get-nodes"}
@@ -61,7 +61,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "kaptan:node-se
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:bootstrappers:kubeadm:default-node-token"}
 ---
-# Each machine keeps routes to all others, and enforces NetworkPolicies, which speak of Pods on any of them.
+# Each host keeps routes to all others and enforces NetworkPolicies, which can select Pods on any host.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: "kaptan:node-policies"}

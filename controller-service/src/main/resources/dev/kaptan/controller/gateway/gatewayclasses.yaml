@@ -3,7 +3,7 @@ kind: CustomResourceDefinition
 metadata:
   name: gatewayclasses.gateway.networking.k8s.io
   annotations:
-    # The API server wants this of every group under k8s.io.
+    # Required for every group under k8s.io.
     api-approved.kubernetes.io: https://github.com/kubernetes-sigs/gateway-api/pull/4530
     gateway.networking.k8s.io/bundle-version: v1.7.0
     gateway.networking.k8s.io/channel: standard

@@ -1,5 +1,5 @@
-# Answers each request with what it has seen of it, and keeps the last text that was sent to it.
-# Arguments: ports, such as tcp/80 and udp/53. /ok-for/5 is an error from the fifth second on.
+# Responds to each request with a description of it, and remembers the last message that it received.
+# Arguments: ports, such as tcp/80 and udp/53. /ok-for/5 fails after five seconds.
 use strict;
 use IO::Select;
 use IO::Socket::INET;
@@ -44,7 +44,7 @@ sub serve {
     my $answer = seen($client, $method, $path);
     print $client "HTTP/1.1 $code Answer\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: ",
         length $answer, "\r\n\r\n", $method eq 'HEAD' ? '' : $answer;
-    # Whatever is left unread would reset the connection.
+    # Unread data would reset the connection.
     $client->shutdown(1);
     1 while sysread $client, $_, 4096;
 }

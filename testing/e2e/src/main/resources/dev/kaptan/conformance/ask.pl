@@ -1,4 +1,4 @@
-# Asks a port so many times, and prints each answer on a line, which is empty where there is none.
+# Sends several requests to a port and prints one line per response, or an empty line if there is none.
 # Arguments: tcp/HOST/PORT or udp/HOST/PORT, path, times
 use strict;
 use IO::Select;

@@ -1,6 +1,6 @@
-# Tests that create, read, watch, change and delete objects of one kind: Operations.java says how.
-# path: of the collection; {namespace} becomes the test's own. object: what is created, without kind and metadata.
-# names: where the kind does not take any name. status: what is written to the status subresource.
+# Tests that create, read, watch, update and delete objects of one kind.
+# path: the collection; {namespace} is the test's namespace. object: the object to create, without kind and metadata.
+# names: for kinds that restrict object names. status: what to write to the status subresource.
 - test: "[sig-api-machinery] API priority and fairness should support FlowSchema API operations [Conformance]"
   path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas
   status: {conditions: [{type: Conformance, status: "True", reason: Test, message: text, lastTransitionTime: "2026-01-01T00:00:00Z"}]}

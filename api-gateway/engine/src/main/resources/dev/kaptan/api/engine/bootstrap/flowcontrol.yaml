@@ -1,6 +1,6 @@
-# How requests share the server until somebody changes it, as upstream's bootstrap configuration
+# The default FlowSchemas and priority levels, as in upstream's bootstrap configuration
 # (https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#defaults).
-# A level without shares is exempt from limits, one without queues refuses what does not fit.
+# A level without shares is exempt. A level without queues rejects excess requests.
 priorityLevels:
 - {name: exempt}
 - {name: catch-all, shares: 5, lendable: 0}
@@ -12,7 +12,7 @@ priorityLevels:
 - {name: global-default, shares: 20, lendable: 50, queues: 128, handSize: 6}
 
 # Without resources and paths, a schema matches every request of its subjects.
-# serviceAccounts are those of kube-system.
+# serviceAccounts are in kube-system.
 flowSchemas:
 - {name: exempt, level: exempt, precedence: 1, groups: [system:masters]}
 - {name: probes, level: exempt, precedence: 2, groups: [system:unauthenticated, system:authenticated], paths: [/healthz, /readyz, /livez]}

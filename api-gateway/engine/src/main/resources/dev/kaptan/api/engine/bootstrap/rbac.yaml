@@ -1,6 +1,6 @@
-# The roles that every cluster has, as upstream's default roles and bindings
+# The built-in roles, following upstream's default roles and bindings
 # (https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings).
-# aggregates: labels of ClusterRoles whose rules the role has too; aggregateTo: such labels of its own.
+# aggregates: labels of the ClusterRoles that this role aggregates. aggregateTo: this role's own aggregation labels.
 clusterRoles:
 - name: cluster-admin
   rules:
@@ -70,12 +70,12 @@ clusterRoles:
   - {apiGroups: [policy], resources: [poddisruptionbudgets, poddisruptionbudgets/status], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses, ingresses/status, networkpolicies], verbs: [get, list, watch]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims, resourceclaims/status, resourceclaimtemplates], verbs: [get, list, watch]}
-# Upstream has it from metrics-server's manifest, as system:aggregated-metrics-reader: whoever deletes that one keeps this.
+# Upstream gets this from metrics-server as system:aggregated-metrics-reader. The different name survives its removal.
 - name: kaptan:metrics-reader
   aggregateTo: view
   rules:
   - {apiGroups: [metrics.k8s.io], resources: [nodes, pods], verbs: [get, list, watch]}
-# Upstream leaves these to administrators; here the kinds come with the cluster.
+# Upstream leaves these to administrators; in Kaptan the kinds are built in.
 - name: kaptan:snapshots-edit
   aggregateTo: edit
   rules:
@@ -96,12 +96,12 @@ clusterRoles:
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [servicecidrs], verbs: [list, watch]}
-# The node agent is its host's service proxy as well.
+# The node agent is also the host's service proxy.
 - name: kaptan:node-network
   rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [ingressclasses, ingresses, networkpolicies], verbs: [list, watch]}
-# Policies speak of Pods on other nodes, Ingresses and Gateways of Secrets: agents may not read them.
+# NetworkPolicies need the Pods of other nodes, and Ingresses and Gateways need Secrets. Agents must not read either.
 - name: kaptan:network
   rules:
   - {apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes, referencegrants], verbs: [list, watch]}
@@ -188,7 +188,7 @@ clusterRoles:
   - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
   - {apiGroups: ["*"], resources: ["*"], verbs: [list, watch]}
   - {apiGroups: [""], resources: [serviceaccounts/token], verbs: [create]}
-# For add-ons that people bring along.
+# For add-ons that users install.
 - name: system:kube-aggregator
   rules:
   - {apiGroups: [""], resources: [endpoints, services], verbs: [get, list, watch]}
@@ -214,7 +214,7 @@ clusterRoles:
   rules:
   - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list, patch, update, watch]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch]}
-# Roles of single controllers, bound to their ServiceAccounts: upstream's, so that its controllers work here and ours there.
+# Per-controller roles, bound to their ServiceAccounts. They match upstream's, so the controllers are interchangeable.
 controllerRoles:
 - name: clusterrole-aggregation-controller
   rules:
@@ -453,7 +453,7 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list, watch]}
   - {apiGroups: [storage.k8s.io], resources: [volumeattributesclasses], verbs: [get, list, update, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-# What upstream's controllers do not do. Whatever is listed and watched is the controller manager's.
+# Controllers that upstream does not have. The controller manager does all listing and watching.
 - name: kaptan-dns-service-controller
   rules:
   - {apiGroups: [""], resources: [services], verbs: [create]}
@@ -471,7 +471,7 @@ controllerRoles:
   - {apiGroups: [networking.k8s.io], resources: [ingresses/status], verbs: [update]}
   - {apiGroups: [""], resources: [services], verbs: [create, delete]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-# Upstream leaves these certificates to people.
+# Upstream requires manual approval of these certificates.
 - name: kaptan-serving-certificate-approver
   rules:
   - {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [get]}
@@ -490,7 +490,7 @@ controllerRoles:
   # Nodes copy the directories of the built-in class.
   - {apiGroups: [""], resources: [nodes/proxy], verbs: [delete, update]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-# Nodes make and remove the directories of the built-in class.
+# Nodes create and delete the directories of the built-in class.
 - name: kaptan-volume-provisioner
   rules:
   - {apiGroups: [""], resources: [nodes], verbs: [get]}
@@ -499,9 +499,9 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [patch]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [create]}
   - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotcontents, volumesnapshots], verbs: [get]}
-# Of earlier builds, which ran all controllers as one user; deleted where they are found.
+# From earlier builds, which ran all controllers as one user. Deleted if found.
 retiredControllerRoles: [dns-service-controller, gateway-controller, ingress-controller, node-ipam-controller, serving-certificate-approver, snapshot-controller]
-# Roles and their bindings in one namespace; accounts are ServiceAccounts of kube-system.
+# Namespaced roles and their bindings. Accounts are ServiceAccounts in kube-system.
 roles:
 - name: extension-apiserver-authentication-reader
   binding: system::extension-apiserver-authentication-reader
