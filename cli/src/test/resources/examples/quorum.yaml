@@ -1,4 +1,4 @@
-# Three members of a database that must not share a node, of which one may be away.
+# Three members of a database that must not share a node, of which one may be unavailable.
 apiVersion: v1
 kind: Service
 metadata: {name: zk-hs, labels: {app: zk}}

@@ -1,4 +1,4 @@
-# Valid objects whose fields are changed one by one; the table beside says what upstream answers.
+# Valid objects whose fields are changed one by one; the table next to this file has upstream's responses.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, labels: {app: web}, annotations: {a/b: c}}

@@ -1,5 +1,5 @@
-# Valid objects whose fields are changed one by one; answers.tsv says what upstream answers.
-# An object is known by its kind and name.
+# Valid objects whose fields are changed one by one; answers.tsv has upstream's responses.
+# An object is identified by its kind and name.
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: csi}
