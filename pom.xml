@@ -427,7 +427,7 @@
         <kaptan.its.only/>
       </properties>
     </profile>
-    <!-- What Maven Central requires: docs/releasing.md. -->
+    <!-- What Maven Central requires: docs/how-to/release.md. -->
     <profile>
       <id>release</id>
       <build>

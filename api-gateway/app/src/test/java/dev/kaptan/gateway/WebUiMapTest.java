@@ -13,7 +13,7 @@ import java.nio.file.Path;
 
 /**
  * Tests the web UI's map of {@link ShopNamespaceFixture}. {@code -Dkaptan.rewrite=pictures} also
- * regenerates the screenshots in {@code docs/}.
+ * regenerates the screenshots in {@code docs/images/}.
  */
 @Tag("integration")
 class WebUiMapTest {
@@ -22,7 +22,7 @@ class WebUiMapTest {
     private static final String RIGHT = "\uE014";
     private static final String ENTER = "\uE007";
     private static final String COUNT = "document.querySelectorAll(\"%s\").length";
-    private static final Path DOCS = Path.of("../../docs");
+    private static final Path DOCS = Path.of("../../docs/images");
 
     @TempDir static Path folder;
     private static WebUiTestCluster cluster;
