@@ -29,6 +29,7 @@
   </scm>
 
   <modules>
+    <module>libraries/helpers</module>
     <module>libraries/support</module>
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
@@ -162,6 +163,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-cri-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-helpers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -21,6 +21,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-helpers</artifactId>
+    </dependency>
     <!-- Build-time only: its classes run while this module is built and are not shipped. -->
     <dependency>
       <groupId>dev.kaptan</groupId>

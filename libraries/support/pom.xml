@@ -20,6 +20,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-helpers</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-helpers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-cri-api</artifactId>
     </dependency>
     <!-- Commands and models only: requests travel over the JDK's own unix-domain sockets (runtime.http). -->

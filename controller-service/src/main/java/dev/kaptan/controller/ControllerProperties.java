@@ -1,8 +1,8 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.controller.certificates.ClusterSigningCa;
-import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -109,8 +109,8 @@ public record ControllerProperties(
      */
     ControllerSettings settings() throws IOException {
         return new ControllerSettings(
-                CidrBlock.parse(clusterCidr),
-                loadBalancerCidr == null ? null : CidrBlock.parse(loadBalancerCidr),
+                Ipv4Cidr.parse(clusterCidr),
+                loadBalancerCidr == null ? null : Ipv4Cidr.parse(loadBalancerCidr),
                 clusterDns,
                 rootCa == null ? null : Files.readString(rootCa),
                 clusterSigning == null ? null : clusterSigning.authority(),
@@ -126,7 +126,7 @@ public record ControllerProperties(
 
     private static void requireRange(String property, String range) {
         try {
-            CidrBlock.parse(range);
+            Ipv4Cidr.parse(range);
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
                     "kaptan.controller." + property + ": " + malformed.getMessage(), malformed);

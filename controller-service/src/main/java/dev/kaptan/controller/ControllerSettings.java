@@ -1,8 +1,8 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.controller.certificates.ClusterSigningCa;
-import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +25,8 @@ import java.time.Duration;
  * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
  */
 public record ControllerSettings(
-        CidrBlock clusterCidr,
-        @Nullable CidrBlock loadBalancerCidr,
+        Ipv4Cidr clusterCidr,
+        @Nullable Ipv4Cidr loadBalancerCidr,
         @Nullable String clusterDns,
         @Nullable String rootCa,
         @Nullable ClusterSigningCa authority,

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -142,8 +142,8 @@ class ControllerAccountsTest {
 
     private static ControllerSettings settings() {
         return new ControllerSettings(
-                CidrBlock.parse("10.244.0.0/16"),
-                CidrBlock.parse("192.0.2.0/24"),
+                Ipv4Cidr.parse("10.244.0.0/16"),
+                Ipv4Cidr.parse("192.0.2.0/24"),
                 "10.96.0.10",
                 "PEM",
                 null,

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
-import dev.kaptan.scheduler.model.Resources;
-import dev.kaptan.scheduler.model.Taint;
 
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler;
 
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
-import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 
 import java.util.List;

@@ -16,8 +16,8 @@ import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.join.ControlPlaneJoinData;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.network.route.PodNetworkMode;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -131,7 +131,7 @@ public final class RunCommand implements Callable<Integer> {
         if (plane == null) {
             return EngineSelector.of(dataDirectory, engine);
         }
-        var pods = Cidr.parse(plane.podRange());
+        var pods = Ipv4Cidr.parseSubnet(plane.podRange());
         var chosen =
                 EngineSelector.of(
                         dataDirectory,

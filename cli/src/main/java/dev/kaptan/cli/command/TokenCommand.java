@@ -14,7 +14,7 @@ import dev.kaptan.cli.lifecycle.ClusterSelector;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.pki.ControlPlaneKeys;
 import dev.kaptan.cli.store.StoreEndpointsFile;
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -63,7 +63,7 @@ public final class TokenCommand {
                             description = "Print a command that joins a control plane node")
                     boolean controlPlane)
             throws IOException, InterruptedException {
-        var ttl = ttlFlag == null ? defaultTtl(controlPlane) : GoDuration.parse(ttlFlag);
+        var ttl = ttlFlag == null ? defaultTtl(controlPlane) : GoDuration.parseNonNegative(ttlFlag);
         if (ttl.isZero()) {
             throw new IllegalArgumentException("--ttl must be greater than zero, such as 24h");
         }

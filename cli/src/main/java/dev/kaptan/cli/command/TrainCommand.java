@@ -7,7 +7,7 @@ import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ListenPorts;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.state.client.StoreWarmup;
 

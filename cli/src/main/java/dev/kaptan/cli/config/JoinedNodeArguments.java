@@ -6,7 +6,7 @@ import dev.kaptan.cli.join.JoinedNodeConfig;
 import dev.kaptan.cli.pki.NodeCredentials;
 import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
             @Nullable String requestedEngine,
             NodeCredentials files)
             throws IOException {
-        var pods = Cidr.parse(member.podRange());
+        var pods = Ipv4Cidr.parseSubnet(member.podRange());
         var services = reserveServiceNetwork(directory, member.serviceRange());
         var engine =
                 EngineSelector.of(
@@ -62,7 +62,7 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
      */
     public static ServiceNetwork reserveServiceNetwork(Path directory, String range)
             throws IOException {
-        var services = new ServiceNetwork(Cidr.parse(range));
+        var services = new ServiceNetwork(Ipv4Cidr.parseSubnet(range));
         if (!ServiceCidrAllocator.of(directory).reserve(services)) {
             throw new StartupException(
                     "another cluster on this host uses the Service CIDR (%s) of the joined cluster: remove it first"

@@ -3,7 +3,7 @@ package dev.kaptan.cli.config;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgress;
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.KernelRoutes;
 import dev.kaptan.state.client.StoreClient;
@@ -31,9 +31,9 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     /**
      * Upstream's customary range and the ranges after it, each including space for load balancers.
      */
-    private static final List<Cidr> CANDIDATES =
+    private static final List<Ipv4Cidr> CANDIDATES =
             IntStream.iterate(96, i -> i < 128, i -> i + 2)
-                    .mapToObj(i -> Cidr.parse("10." + i + ".0.0/15"))
+                    .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/15"))
                     .toList();
 
     private static final String CONFLICT_WARNING =
@@ -94,7 +94,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
     public @Nullable ServiceNetwork saved() throws IOException {
         var text = Files.exists(file()) ? Files.readString(file()).strip() : "";
-        return text.isEmpty() ? null : new ServiceNetwork(Cidr.parse(text));
+        return text.isEmpty() ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text));
     }
 
     private static @Nullable ServiceNetwork readFromStore(StoreEndpoints etcd) throws IOException {

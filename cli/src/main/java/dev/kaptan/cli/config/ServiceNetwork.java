@@ -1,7 +1,7 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,10 +17,11 @@ import java.util.List;
  *
  * @param services the cluster IP range; the load balancer range follows it
  */
-public record ServiceNetwork(Cidr services) {
+public record ServiceNetwork(Ipv4Cidr services) {
 
     /** Upstream's customary range. */
-    public static final ServiceNetwork DEFAULT = new ServiceNetwork(Cidr.parse("10.96.0.0/16"));
+    public static final ServiceNetwork DEFAULT =
+            new ServiceNetwork(Ipv4Cidr.parseSubnet("10.96.0.0/16"));
 
     /** The store key of the {@code kubernetes} Service, which has the first IP of the range. */
     public static final byte[] KUBERNETES_SERVICE_KEY =
@@ -30,7 +31,7 @@ public record ServiceNetwork(Cidr services) {
     private static final int DNS_OFFSET = 10;
 
     public static ServiceNetwork from(Ipv4 first) {
-        return new ServiceNetwork(new Cidr(first, PREFIX));
+        return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
     }
 
     /**
@@ -61,8 +62,8 @@ public record ServiceNetwork(Cidr services) {
     }
 
     /** Returns the range for Services of type LoadBalancer. */
-    Cidr loadBalancerRange() {
-        return new Cidr(services.first().plus(services.size()), services.prefix());
+    Ipv4Cidr loadBalancerRange() {
+        return Ipv4Cidr.subnet(services.first().plus(services.size()), services.prefix());
     }
 
     public List<String> ranges() {

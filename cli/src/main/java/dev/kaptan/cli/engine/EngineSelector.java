@@ -3,7 +3,7 @@ package dev.kaptan.cli.engine;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NetworkTools;
 
@@ -36,7 +36,7 @@ public record EngineSelector(
         @Nullable String dockerHost,
         Path dockerSocket,
         boolean root,
-        Function<Path, Cidr> podRange) {
+        Function<Path, Ipv4Cidr> podRange) {
 
     private static final String EMBEDDED = "embedded";
     private static final String SIMULATED = "simulated";
@@ -68,7 +68,7 @@ public record EngineSelector(
      * Selects the engine from this process's environment, with a Pod CIDR supplied by the caller.
      */
     public static NodeEngine of(
-            Path dataDirectory, @Nullable String requested, Function<Path, Cidr> podRange) {
+            Path dataDirectory, @Nullable String requested, Function<Path, Ipv4Cidr> podRange) {
         boolean root = Platform.current().isContainerHost() && Platform.current().isRoot();
         var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring(UNIX.length()));
         return new EngineSelector(

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.engine;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.nio.file.Path;
 
@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public sealed interface NodeEngine {
 
     /** Returns the cluster's Pod CIDR. */
-    Cidr podRange();
+    Ipv4Cidr podRange();
 
     /**
      * A Docker engine on the host; clusters on it share a network.
@@ -18,7 +18,7 @@ public sealed interface NodeEngine {
     record Docker(String host) implements NodeEngine {
 
         static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
-        static final Cidr POD_RANGE = Cidr.parse("10.244.0.0/16");
+        static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
 
         /**
          * Returns whether this is only the fallback: the default socket, on which no engine is
@@ -38,7 +38,7 @@ public sealed interface NodeEngine {
         }
 
         @Override
-        public Cidr podRange() {
+        public Ipv4Cidr podRange() {
             return POD_RANGE;
         }
     }
@@ -47,11 +47,11 @@ public sealed interface NodeEngine {
     record Simulated() implements NodeEngine {
 
         @Override
-        public Cidr podRange() {
+        public Ipv4Cidr podRange() {
             return Docker.POD_RANGE;
         }
     }
 
     /** The engine that Kaptan installs and runs in a directory. */
-    record Embedded(Path directory, Cidr podRange) implements NodeEngine {}
+    record Embedded(Path directory, Ipv4Cidr podRange) implements NodeEngine {}
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.manifests;
 
 import dev.kaptan.cli.manifests.ManifestDirectory.FileVersion;
-import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.helpers.time.Backoff;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

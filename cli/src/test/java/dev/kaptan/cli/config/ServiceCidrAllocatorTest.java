@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.control.ControlServer;
 import dev.kaptan.cli.control.ControlSocket;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
 import dev.kaptan.runtime.host.CidrClaims;
 
 import org.junit.jupiter.api.Test;

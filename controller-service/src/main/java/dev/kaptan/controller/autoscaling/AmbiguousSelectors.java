@@ -1,5 +1,6 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 
@@ -16,13 +17,13 @@ final class AmbiguousSelectors {
     private final Store<HorizontalPodAutoscaler> autoscalers;
 
     /** The selector that each autoscaler saw in its last sync, by UID. */
-    private final Map<String, ScaleSelector> selectors = new ConcurrentHashMap<>();
+    private final Map<String, LabelSelector> selectors = new ConcurrentHashMap<>();
 
     AmbiguousSelectors(Store<HorizontalPodAutoscaler> autoscalers) {
         this.autoscalers = autoscalers;
     }
 
-    void put(HorizontalPodAutoscaler autoscaler, ScaleSelector selector) {
+    void put(HorizontalPodAutoscaler autoscaler, LabelSelector selector) {
         selectors.put(autoscaler.getMetadata().getUid(), selector);
     }
 
@@ -43,7 +44,10 @@ final class AmbiguousSelectors {
                 autoscaler,
                 each -> {
                     var selector = selectors.get(each.getMetadata().getUid());
-                    return selector != null && pods.stream().anyMatch(selector::selects);
+                    return selector != null
+                            && pods.stream()
+                                    .anyMatch(
+                                            pod -> selector.matches(pod.getMetadata().getLabels()));
                 });
     }
 

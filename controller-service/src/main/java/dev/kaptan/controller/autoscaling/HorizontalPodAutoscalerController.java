@@ -1,5 +1,6 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
@@ -101,9 +102,9 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                     "the HPA target's scale is missing a selector",
                     new ScalingDecision.WarningEvent("SelectorRequired", "selector is required"));
         }
-        ScaleSelector selector;
+        LabelSelector selector;
         try {
-            selector = new ScaleSelector(text);
+            selector = LabelSelector.parse(text);
         } catch (IllegalArgumentException malformed) {
             var why =
                     "couldn't convert selector into a corresponding internal selector object: "
@@ -112,7 +113,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                     autoscaler, why, new ScalingDecision.WarningEvent("InvalidSelector", why));
         }
         overlaps.put(autoscaler, selector);
-        var selected = pods.inNamespace(namespace).stream().filter(selector::selects).toList();
+        var selected =
+                pods.inNamespace(namespace).stream()
+                        .filter(pod -> selector.matches(pod.getMetadata().getLabels()))
+                        .toList();
         return reconcileUnlessAmbiguous(autoscaler, scale, target(scale, text, selected));
     }
 

@@ -4,11 +4,11 @@ import dev.kaptan.client.connect.InvalidNameException;
 import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.client.meta.GoDuration;
 import dev.kaptan.controller.autoscaling.MetricDocuments.PodList;
 import dev.kaptan.controller.autoscaling.MetricDocuments.PodUsage;
 import dev.kaptan.controller.autoscaling.MetricDocuments.ValueList;
 import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.helpers.time.GoDuration;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -62,7 +62,7 @@ final class RestMetricsClient implements MetricsClient {
                         new PodMetric(
                                 used,
                                 Instant.parse(pod.timestamp()),
-                                GoDuration.parse(pod.window())));
+                                GoDuration.parseNonNegative(pod.window())));
             }
         }
         return samples;

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.certificates;
 
-import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.client.connect.ListPager;
+import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.service.certificate.CertificateRequest;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -64,7 +64,8 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
     }
 
     private static boolean isAmong(String taken, List<InetAddress> addresses) {
-        return IpLiterals.isValid(taken) && addresses.contains(IpLiterals.parse(taken));
+        return IpAddress.isValid(taken)
+                && addresses.contains(IpAddress.parse(taken).toInetAddress());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.kaptan.controller.cronjob;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.cronjob.CronJobPlan.PlannedEvent;
+import dev.kaptan.helpers.cron.CronSchedule;
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobSpec;

@@ -1,5 +1,7 @@
 package dev.kaptan.controller.job;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,8 @@ import java.util.List;
 record JobBackoffRecord(int failures, @Nullable Instant last) {
     static final JobBackoffRecord NONE = new JobBackoffRecord(0, null);
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
+    private static final Backoff BACKOFF =
+            Backoff.exponential(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     /** Returns the record after more Pods have terminated. */
     JobBackoffRecord after(List<Pod> succeeded, List<Pod> failed) {
@@ -44,11 +46,7 @@ record JobBackoffRecord(int failures, @Nullable Instant last) {
         if (failures == 0 || last == null) {
             return Duration.ZERO;
         }
-        var wait = INITIAL_BACKOFF;
-        for (int i = 1; i < failures && wait.compareTo(MAX_BACKOFF) < 0; i++) {
-            wait = wait.multipliedBy(2);
-        }
-        var end = last.plus(wait.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : wait);
+        var end = last.plus(BACKOFF.after(failures - 1));
         return end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO;
     }
 }

@@ -8,7 +8,7 @@ import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.nodeipam.CidrBlock;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
@@ -33,7 +33,7 @@ public final class LoadBalancerController implements ControlLoop {
     /**
      * @param range the range to allocate from; nothing else on the network may use it
      */
-    public LoadBalancerController(CidrBlock range, ControllerContext shared) {
+    public LoadBalancerController(Ipv4Cidr range, ControllerContext shared) {
         var context = shared.of("service-controller");
         this.context = context;
         addresses = new LoadBalancerIpAllocator(range);

@@ -1,6 +1,7 @@
 package dev.kaptan.controller.loadbalancer;
 
-import dev.kaptan.controller.nodeipam.CidrBlock;
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Service;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 /** Decides which load balancer IP each Service gets. Reads only a snapshot, never the API. */
 final class LoadBalancerIpAllocator {
 
-    private static final int HOST_BITS = 32;
-
     /** The action for one Service. */
     sealed interface Allocation {
 
@@ -34,9 +33,9 @@ final class LoadBalancerIpAllocator {
         record Reject(String reason) implements Allocation {}
     }
 
-    private final CidrBlock range;
+    private final Ipv4Cidr range;
 
-    LoadBalancerIpAllocator(CidrBlock range) {
+    LoadBalancerIpAllocator(Ipv4Cidr range) {
         this.range = range;
     }
 
@@ -114,8 +113,7 @@ final class LoadBalancerIpAllocator {
 
     private boolean contains(String address) {
         try {
-            var host = CidrBlock.parse(address + "/" + HOST_BITS);
-            return new CidrBlock(host.base(), range.prefix()).equals(range);
+            return range.contains(Ipv4.parse(address));
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -126,9 +124,6 @@ final class LoadBalancerIpAllocator {
      * broadcast addresses.
      */
     private Stream<String> addresses() {
-        int size = 1 << (HOST_BITS - range.prefix());
-        return IntStream.range(1, size - 1)
-                .mapToObj(i -> new CidrBlock(range.base() + i, HOST_BITS).toString())
-                .map(text -> text.substring(0, text.indexOf('/')));
+        return IntStream.range(1, range.size() - 1).mapToObj(i -> range.first().plus(i).toString());
     }
 }

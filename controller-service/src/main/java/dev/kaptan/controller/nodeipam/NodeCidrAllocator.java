@@ -1,5 +1,7 @@
 package dev.kaptan.controller.nodeipam;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
@@ -9,9 +11,9 @@ final class NodeCidrAllocator {
     /** Upstream's node-cidr-mask-size for IPv4: 254 Pods per Node. */
     private static final int NODE_PREFIX = 24;
 
-    private final CidrBlock cluster;
+    private final Ipv4Cidr cluster;
 
-    NodeCidrAllocator(CidrBlock cluster) {
+    NodeCidrAllocator(Ipv4Cidr cluster) {
         if (cluster.prefix() > NODE_PREFIX) {
             throw new IllegalArgumentException(
                     "cluster range " + cluster + " is smaller than a node's /" + NODE_PREFIX);
@@ -21,8 +23,10 @@ final class NodeCidrAllocator {
 
     /** Returns the first free CIDR, or null if all are in use. */
     @Nullable String firstFree(Set<String> taken) {
-        for (int i = 0; i < cluster.blocks(NODE_PREFIX); i++) {
-            var range = cluster.block(NODE_PREFIX, i).toString();
+        for (int i = 0; i < 1 << (NODE_PREFIX - cluster.prefix()); i++) {
+            var range =
+                    new Ipv4Cidr(cluster.first().plus(i << (32 - NODE_PREFIX)), NODE_PREFIX)
+                            .toString();
             if (!taken.contains(range)) {
                 return range;
             }

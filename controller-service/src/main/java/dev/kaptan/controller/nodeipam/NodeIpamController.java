@@ -7,6 +7,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -35,7 +36,7 @@ public final class NodeIpamController implements ControlLoop {
     /**
      * @param clusterCidr the range from which Node CIDRs are allocated
      */
-    public NodeIpamController(CidrBlock clusterCidr, ControllerContext shared) {
+    public NodeIpamController(Ipv4Cidr clusterCidr, ControllerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;
         ranges = new NodeCidrAllocator(clusterCidr);

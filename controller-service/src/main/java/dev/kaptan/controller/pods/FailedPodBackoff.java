@@ -1,5 +1,7 @@
 package dev.kaptan.controller.pods;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import java.time.Duration;
@@ -37,9 +39,11 @@ public final class FailedPodBackoff {
         if (backoffEntry != null && backoffEntry.since.plus(backoffEntry.length).isAfter(now)) {
             return Duration.between(now, backoffEntry.since.plus(backoffEntry.length));
         }
-        var next = backoffEntry == null ? INITIAL_BACKOFF : backoffEntry.length.multipliedBy(2);
-        waits.put(
-                place, new BackoffEntry(next.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : next, now));
+        var next =
+                backoffEntry == null
+                        ? INITIAL_BACKOFF
+                        : Backoff.doubled(backoffEntry.length, MAX_BACKOFF);
+        waits.put(place, new BackoffEntry(next, now));
         return Duration.ZERO;
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.controller.pods;
 
 import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.helpers.time.Backoff;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -67,10 +68,7 @@ public final class RejectedPodBackoff {
         if (gap.compareTo(MAX_BACKOFF.multipliedBy(2)) > 0) {
             return INITIAL_BACKOFF;
         }
-        var doubled = gap.multipliedBy(2);
-        if (doubled.compareTo(INITIAL_BACKOFF) < 0) {
-            return INITIAL_BACKOFF;
-        }
-        return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
+        var doubled = Backoff.doubled(gap, MAX_BACKOFF);
+        return doubled.compareTo(INITIAL_BACKOFF) < 0 ? INITIAL_BACKOFF : doubled;
     }
 }

@@ -1,8 +1,9 @@
 package dev.kaptan.controller.servicecidr;
 
-import dev.kaptan.api.model.builtin.service.Cidr;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -38,13 +39,18 @@ final class ServiceCidrUsage {
                         .flatMap(ServiceCidrUsage::blocks)
                         .toList();
         return addresses.stream()
-                .filter(ip -> own.stream().anyMatch(block -> block.contains(ip)))
-                .anyMatch(ip -> others.stream().noneMatch(block -> block.contains(ip)));
+                .filter(ip ->
+                        own.stream()
+                                .anyMatch(block -> block.contains(IpAddress.parse(ip).unmapped())))
+                .anyMatch(ip ->
+                        others.stream()
+                                .noneMatch(
+                                        block -> block.contains(IpAddress.parse(ip).unmapped())));
     }
 
-    private static Stream<Cidr> blocks(ServiceCIDR cidr) {
+    private static Stream<IpPrefix> blocks(ServiceCIDR cidr) {
         return cidr.getSpec().getCidrs().stream()
-                .flatMap(text -> Stream.ofNullable(Cidr.parse(text)));
+                .flatMap(text -> Stream.ofNullable(IpPrefix.parseLenient(text)));
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.kaptan.controller.autoscaling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.selector.LabelSelector;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -20,12 +22,12 @@ class ScaleSelectorTest {
                     "tier notin (c, d),app!=db",
                     "none!=x"
                 }) {
-            assertThat(new ScaleSelector(text).test(labels)).as(text).isTrue();
+            assertThat(LabelSelector.parse(text).matches(labels)).as(text).isTrue();
         }
         for (var text : new String[] {"app=db", "tier in (a)", "!app", "app,tier notin (b)"}) {
-            assertThat(new ScaleSelector(text).test(labels)).as(text).isFalse();
+            assertThat(LabelSelector.parse(text).matches(labels)).as(text).isFalse();
         }
-        assertThatThrownBy(() -> new ScaleSelector("app=("))
-                .hasMessageContaining("not a valid label");
+        assertThatThrownBy(() -> LabelSelector.parse("app=("))
+                .hasMessageContaining("found '(', expected: identifier");
     }
 }

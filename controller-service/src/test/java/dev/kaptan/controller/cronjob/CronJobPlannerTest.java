@@ -2,6 +2,8 @@ package dev.kaptan.controller.cronjob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.cron.CronSchedule;
+
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
@@ -61,11 +63,6 @@ class CronJobPlannerTest {
     void anIntervalIsAtLeastOneSecond(String schedule, long seconds) {
         assertThat(CronSchedule.parse(schedule, ZoneId.of("UTC")).next(CREATED))
                 .isEqualTo(CREATED.plusSeconds(seconds));
-    }
-
-    @Test
-    void aStepBeyondTheFieldAddsNothing() {
-        assertThat(CronField.parse("5/2147483647", 1, 31, List.of()).bits()).isEqualTo(1L << 5);
     }
 
     @Test

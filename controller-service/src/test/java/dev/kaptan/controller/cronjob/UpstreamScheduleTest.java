@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.controller.pods.UpstreamTestData;
+import dev.kaptan.helpers.cron.CronSchedule;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;

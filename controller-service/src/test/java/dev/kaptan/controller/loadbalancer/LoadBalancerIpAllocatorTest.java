@@ -3,7 +3,7 @@ package dev.kaptan.controller.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
-import dev.kaptan.controller.nodeipam.CidrBlock;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 class LoadBalancerIpAllocatorTest {
 
     private final LoadBalancerIpAllocator addresses =
-            new LoadBalancerIpAllocator(CidrBlock.parse("10.97.0.0/29"));
+            new LoadBalancerIpAllocator(Ipv4Cidr.parse("10.97.0.0/29"));
 
     private static Service service(String name, String type, String address) {
         var builder =

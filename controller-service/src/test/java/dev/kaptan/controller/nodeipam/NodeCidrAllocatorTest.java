@@ -3,6 +3,8 @@ package dev.kaptan.controller.nodeipam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
@@ -11,7 +13,7 @@ class NodeCidrAllocatorTest {
 
     @Test
     void everyNodeGetsItsOwnCidrUntilAllAreInUse() {
-        var ranges = new NodeCidrAllocator(CidrBlock.parse("10.244.0.0/22"));
+        var ranges = new NodeCidrAllocator(Ipv4Cidr.parse("10.244.0.0/22"));
         var taken = new HashSet<String>();
         for (var range = ranges.firstFree(taken); range != null; range = ranges.firstFree(taken)) {
             taken.add(range);
@@ -23,20 +25,20 @@ class NodeCidrAllocatorTest {
 
     @Test
     void aCidrRoundTripsThroughText() {
-        assertThat(CidrBlock.parse("192.168.255.7/20")).hasToString("192.168.240.0/20");
+        assertThat(Ipv4Cidr.parse("192.168.255.7/20")).hasToString("192.168.240.0/20");
     }
 
     @Test
     void namesAMalformedCidrInTheError() {
         for (var text :
                 new String[] {"10.0.0.0", "10.0.0/8", "10.0.0.256/8", "a.b.c.d/8", "::/0"}) {
-            assertThatThrownBy(() -> CidrBlock.parse(text)).hasMessageContaining("'" + text + "'");
+            assertThatThrownBy(() -> Ipv4Cidr.parse(text)).hasMessageContaining("'" + text + "'");
         }
     }
 
     @Test
     void rejectsAClusterCidrSmallerThanANodeCidr() {
-        assertThatThrownBy(() -> new NodeCidrAllocator(CidrBlock.parse("10.0.0.0/25")))
+        assertThatThrownBy(() -> new NodeCidrAllocator(Ipv4Cidr.parse("10.0.0.0/25")))
                 .hasMessageContaining("smaller than a node's /24");
     }
 }

@@ -9,8 +9,8 @@ import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.ControllerManager;
 import dev.kaptan.controller.ControllerSettings;
-import dev.kaptan.controller.nodeipam.CidrBlock;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.junit.node.SimulatedNodes;
 import dev.kaptan.junit.time.ClusterClock;
 import dev.kaptan.scheduler.process.SchedulerProcess;
@@ -30,8 +30,8 @@ final class ClusterComponents implements AutoCloseable {
 
     private static final ControllerSettings SETTINGS =
             new ControllerSettings(
-                    CidrBlock.parse("10.244.0.0/16"),
-                    CidrBlock.parse("192.0.2.0/24"),
+                    Ipv4Cidr.parse("10.244.0.0/16"),
+                    Ipv4Cidr.parse("192.0.2.0/24"),
                     null,
                     null,
                     null,

@@ -3,10 +3,10 @@ package dev.kaptan.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +82,8 @@ public abstract class ContainerRuntimeContract {
                     assertThat(sandbox.id()).isEqualTo(id);
                     assertThat(sandbox.pod()).isEqualTo(pod);
                     assertThat(sandbox.running()).isTrue();
-                    assertThat(Cidr.parse(podCidr()).contains(Ipv4.parse(sandbox.ip()))).isTrue();
+                    assertThat(Ipv4Cidr.parseSubnet(podCidr()).contains(Ipv4.parse(sandbox.ip())))
+                            .isTrue();
                 });
     }
 

@@ -2,6 +2,7 @@ package dev.kaptan.scheduler.api;
 
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.loop.VolumeBinder;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.PodInfo;
@@ -74,8 +75,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
                 throw new IllegalStateException("the Pod no longer exists");
             }
             sleep(wait, deadline);
-            var doubled = wait.multipliedBy(2);
-            wait = doubled.compareTo(MAX_POLL_INTERVAL) < 0 ? doubled : MAX_POLL_INTERVAL;
+            wait = Backoff.doubled(wait, MAX_POLL_INTERVAL);
         }
         requireReachable(demand, nodeName);
     }

@@ -3,10 +3,10 @@ package dev.kaptan.scheduler.api;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodSelector;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.reader.LabelSelectorReader;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.config;
 
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +120,7 @@ public record ExtenderSettings(
             return TIMEOUT;
         }
         try {
-            var parsed = GoDuration.parse(text);
+            var parsed = GoDuration.parseNonNegative(text);
             if (parsed.isPositive()) {
                 return parsed;
             }

@@ -1,6 +1,8 @@
 package dev.kaptan.scheduler.device;
 
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.helpers.selector.Taint;
+import dev.kaptan.helpers.selector.Toleration;
 
 import io.fabric8.kubernetes.api.model.resource.v1.CapacityRequirements;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceConstraint;
@@ -120,21 +122,17 @@ record RequestedDevices(
     /** Returns whether the request tolerates these device taints. */
     boolean toleratesAll(List<DeviceTaint> taints) {
         return taints.stream()
-                .filter(taint ->
-                        "NoSchedule".equals(taint.getEffect())
-                                || "NoExecute".equals(taint.getEffect()))
+                .map(taint -> Taint.of(taint.getKey(), taint.getValue(), taint.getEffect()))
+                .filter(Taint::preventsScheduling)
                 .allMatch(taint -> tolerations.stream().anyMatch(each -> tolerates(each, taint)));
     }
 
-    private static boolean tolerates(DeviceToleration toleration, DeviceTaint taint) {
-        return isEmptyOr(toleration.getEffect(), taint.getEffect())
-                && isEmptyOr(toleration.getKey(), taint.getKey())
-                && ("Exists".equals(toleration.getOperator())
-                        || Objects.requireNonNullElse(toleration.getValue(), "")
-                                .equals(Objects.requireNonNullElse(taint.getValue(), "")));
-    }
-
-    private static boolean isEmptyOr(@Nullable String requested, @Nullable String there) {
-        return requested == null || requested.isEmpty() || requested.equals(there);
+    private static boolean tolerates(DeviceToleration toleration, Taint taint) {
+        return Toleration.of(
+                        toleration.getKey(),
+                        toleration.getOperator(),
+                        toleration.getValue(),
+                        toleration.getEffect())
+                .tolerates(taint);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import java.util.List;
 

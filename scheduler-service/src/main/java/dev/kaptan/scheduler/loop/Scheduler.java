@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.loop;
 
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.Diagnosis;
@@ -10,7 +11,6 @@ import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.framework.SchedulingProfile;
 import dev.kaptan.scheduler.loop.DeviceBinder.Reservation;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.queue.PodBackoff;
 import dev.kaptan.scheduler.queue.QueuedPod;
 import dev.kaptan.scheduler.queue.SchedulingQueue;
 
@@ -53,7 +53,7 @@ public final class Scheduler {
             InstantSource clock) {
         this(
                 Map.of(name, new SchedulingProfile(schedulingAlgorithm, preemption)),
-                PodBackoff.STANDARD,
+                SchedulingQueue.DEFAULT_BACKOFF,
                 ports,
                 apiExecutor,
                 metrics,
@@ -67,7 +67,7 @@ public final class Scheduler {
      */
     public Scheduler(
             Map<String, SchedulingProfile> profiles,
-            PodBackoff backOff,
+            Backoff backOff,
             SchedulerPorts ports,
             ApiExecutor apiExecutor,
             SchedulerMetrics metrics,

@@ -1,5 +1,8 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.Taint;
+
 import java.util.List;
 import java.util.Map;
 

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.resource.Resources;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;

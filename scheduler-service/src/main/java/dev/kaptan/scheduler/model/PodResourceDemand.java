@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.resource.Resources;
+
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

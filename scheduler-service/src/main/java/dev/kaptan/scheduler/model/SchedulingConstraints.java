@@ -1,6 +1,8 @@
 package dev.kaptan.scheduler.model;
 
 import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.helpers.selector.Taint;
+import dev.kaptan.helpers.selector.Toleration;
 
 import org.jspecify.annotations.Nullable;
 

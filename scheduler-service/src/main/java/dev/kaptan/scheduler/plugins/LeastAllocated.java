@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
-import dev.kaptan.scheduler.model.Resources;
 
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.FilterPlugin;
 import dev.kaptan.scheduler.framework.FilterResult;
@@ -7,7 +8,6 @@ import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.Resources;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
-import dev.kaptan.scheduler.model.Resources;
 
 /** A Node's allocatable amount of one resource, and the amount requested once the Pod is added. */
 record ResourceUtilization(long taken, long total) {

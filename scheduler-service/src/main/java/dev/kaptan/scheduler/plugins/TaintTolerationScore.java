@@ -1,11 +1,11 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.ScoreNormalization;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.Taint;
 
 import java.util.List;
 

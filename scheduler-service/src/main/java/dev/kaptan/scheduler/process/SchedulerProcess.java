@@ -6,6 +6,7 @@ import dev.kaptan.client.election.LeaderElector;
 import dev.kaptan.client.election.LeaseClient;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.api.ApiBinder;
 import dev.kaptan.scheduler.api.ApiDeviceBinder;
 import dev.kaptan.scheduler.api.ApiEvictor;
@@ -28,7 +29,6 @@ import dev.kaptan.scheduler.loop.Scheduler;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
 import dev.kaptan.scheduler.loop.SchedulerPorts;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.queue.PodBackoff;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.volume.InformerCsiVolumeLimits;
 import dev.kaptan.scheduler.volume.InformerVolumeLookup;
@@ -113,7 +113,7 @@ public final class SchedulerProcess implements AutoCloseable {
                         .of(config);
         return new Scheduler(
                 profiles,
-                new PodBackoff(config.initialBackoff(), config.maxBackoff()),
+                Backoff.exponential(config.initialBackoff(), config.maxBackoff()),
                 new SchedulerPorts(
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),

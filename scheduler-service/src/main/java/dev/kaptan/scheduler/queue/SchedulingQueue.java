@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.queue;
 
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.PodInfo;
 
@@ -23,11 +24,14 @@ import java.util.TreeSet;
  * #retry}. Pods deleted in the meantime are dropped. Not thread-safe.
  */
 public final class SchedulingQueue {
+    /** Upstream's podInitialBackoffSeconds and podMaxBackoffSeconds. */
+    public static final Backoff DEFAULT_BACKOFF =
+            Backoff.exponential(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     static final Duration MAX_UNSCHEDULABLE_DURATION = Duration.ofMinutes(5);
 
     private final InstantSource clock;
-    private final PodBackoff backOff;
+    private final Backoff backOff;
     private final TreeSet<QueuedPod> active = new TreeSet<>(QueuedPod.BY_PRIORITY);
     private final TreeSet<QueuedPod> backingOff =
             new TreeSet<>(
@@ -42,7 +46,7 @@ public final class SchedulingQueue {
     private final Map<ClusterEvent, Long> lastSeen = new EnumMap<>(ClusterEvent.class);
     private long sequence;
 
-    public SchedulingQueue(InstantSource clock, PodBackoff backOff) {
+    public SchedulingQueue(InstantSource clock, Backoff backOff) {
         this.clock = clock;
         this.backOff = backOff;
     }
@@ -210,7 +214,7 @@ public final class SchedulingQueue {
     private Instant backOffEnd(QueuedPod pod) {
         return pod.attempts() == 0
                 ? pod.queuedAt()
-                : pod.queuedAt().plus(backOff.after(pod.attempts()));
+                : pod.queuedAt().plus(backOff.after(Math.max(0, pod.attempts() - 1)));
     }
 
     /**

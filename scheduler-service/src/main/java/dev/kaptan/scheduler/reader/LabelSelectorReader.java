@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.model.PodSelector;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;

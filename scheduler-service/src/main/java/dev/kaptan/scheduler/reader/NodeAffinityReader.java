@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.model.NodeTerm;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
@@ -51,18 +51,13 @@ final class NodeAffinityReader {
     }
 
     static SelectorRequirement.Operator operator(String name) {
-        return switch (name) {
-            case "In" -> SelectorRequirement.Operator.IN;
-            case "NotIn" -> SelectorRequirement.Operator.NOT_IN;
-            case "Exists" -> SelectorRequirement.Operator.EXISTS;
-            case "DoesNotExist" -> SelectorRequirement.Operator.DOES_NOT_EXIST;
-            case "Gt" -> SelectorRequirement.Operator.GT;
-            case "Lt" -> SelectorRequirement.Operator.LT;
-            default ->
-                    throw new IllegalArgumentException(
-                            "node affinity operator must be In, NotIn, Exists, DoesNotExist, Gt or"
-                                    + " Lt, is "
-                                    + name);
-        };
+        var operator = SelectorRequirement.Operator.find(name);
+        if (operator == null) {
+            throw new IllegalArgumentException(
+                    "node affinity operator must be In, NotIn, Exists, DoesNotExist, Gt or"
+                            + " Lt, is "
+                            + name);
+        }
+        return operator;
     }
 }

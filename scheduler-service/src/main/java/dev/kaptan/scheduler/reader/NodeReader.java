@@ -1,8 +1,9 @@
 package dev.kaptan.scheduler.reader;
 
+import dev.kaptan.client.resource.ResourceLists;
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
-import dev.kaptan.scheduler.model.Taint;
 
 import io.fabric8.kubernetes.api.model.ContainerImage;
 import io.fabric8.kubernetes.api.model.Node;
@@ -23,8 +24,9 @@ public final class NodeReader {
 
     public static NodeDescription read(Node node) {
         var spec = node.getSpec();
-        Map<String, Quantity> allocatable = allocatable(node.getStatus());
-        Quantity pods = allocatable.get("pods");
+        var allocatable = new HashMap<>(allocatable(node.getStatus()));
+        // A Node limit, not a resource that Pods request.
+        Quantity pods = allocatable.remove("pods");
         return new NodeDescription(
                 node.getMetadata().getName(),
                 node.getMetadata().getLabels() == null ? Map.of() : node.getMetadata().getLabels(),
@@ -33,16 +35,13 @@ public final class NodeReader {
                         : spec.getTaints().stream().map(NodeReader::taint).toList(),
                 spec != null && Boolean.TRUE.equals(spec.getUnschedulable()),
                 readiness(node.getStatus()),
-                Quantities.resources(allocatable),
-                pods == null ? 0 : (int) Math.min(Integer.MAX_VALUE, Quantities.whole(pods, 0)),
+                ResourceLists.resources(allocatable),
+                pods == null ? 0 : (int) Math.min(Integer.MAX_VALUE, ResourceLists.whole(pods, 0)),
                 images(node.getStatus()));
     }
 
     private static Taint taint(io.fabric8.kubernetes.api.model.Taint stated) {
-        return new Taint(
-                Objects.requireNonNullElse(stated.getKey(), ""),
-                Objects.requireNonNullElse(stated.getValue(), ""),
-                Objects.requireNonNullElse(stated.getEffect(), ""));
+        return Taint.of(stated.getKey(), stated.getValue(), stated.getEffect());
     }
 
     private static Map<String, Quantity> allocatable(@Nullable NodeStatus status) {

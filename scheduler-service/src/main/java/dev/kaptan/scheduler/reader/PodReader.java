@@ -1,15 +1,16 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.Toleration;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
-import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
-import dev.kaptan.scheduler.model.Toleration;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -113,13 +114,8 @@ public final class PodReader {
     }
 
     private static Toleration toleration(io.fabric8.kubernetes.api.model.Toleration stated) {
-        return new Toleration(
-                Objects.requireNonNullElse(stated.getKey(), ""),
-                "Exists".equals(stated.getOperator())
-                        ? Toleration.Operator.EXISTS
-                        : Toleration.Operator.EQUAL,
-                Objects.requireNonNullElse(stated.getValue(), ""),
-                Objects.requireNonNullElse(stated.getEffect(), ""));
+        return Toleration.of(
+                stated.getKey(), stated.getOperator(), stated.getValue(), stated.getEffect());
     }
 
     private static PodSchedulingState stage(Pod pod) {

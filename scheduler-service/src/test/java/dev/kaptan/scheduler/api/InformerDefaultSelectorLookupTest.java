@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.TestPods;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 

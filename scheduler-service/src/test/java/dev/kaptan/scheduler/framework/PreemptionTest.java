@@ -2,6 +2,7 @@ package dev.kaptan.scheduler.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -11,7 +12,6 @@ import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.DisruptionBudget;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodSelector;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.api.Test;

@@ -2,14 +2,14 @@ package dev.kaptan.scheduler.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.Resources;
-import dev.kaptan.scheduler.model.Taint;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,9 @@ package dev.kaptan.scheduler.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.helpers.selector.SelectorRequirement.Operator;
 import dev.kaptan.scheduler.TestNodes;
-import dev.kaptan.scheduler.model.SelectorRequirement.Operator;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,9 @@ package dev.kaptan.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
@@ -13,10 +16,7 @@ import dev.kaptan.scheduler.model.NodeTerm;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
-import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
-import dev.kaptan.scheduler.model.SelectorRequirement;
-import dev.kaptan.scheduler.model.Taint;
 
 import org.junit.jupiter.api.Test;
 

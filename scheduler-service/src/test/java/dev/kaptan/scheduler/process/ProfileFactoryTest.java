@@ -2,6 +2,8 @@ package dev.kaptan.scheduler.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
@@ -16,8 +18,6 @@ import dev.kaptan.scheduler.framework.SchedulingProfile;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
-import dev.kaptan.scheduler.model.Resources;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.volume.CsiVolumeLimits;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 

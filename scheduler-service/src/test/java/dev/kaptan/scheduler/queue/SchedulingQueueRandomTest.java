@@ -27,7 +27,8 @@ class SchedulingQueueRandomTest {
     private static final int NAMES = 30;
 
     private final ManualClock clock = new ManualClock();
-    private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
+    private final SchedulingQueue queue =
+            new SchedulingQueue(clock, SchedulingQueue.DEFAULT_BACKOFF);
     private final Set<String> expected = new LinkedHashSet<>();
     private final List<String> inFlight = new ArrayList<>();
     private SplittableRandom random;

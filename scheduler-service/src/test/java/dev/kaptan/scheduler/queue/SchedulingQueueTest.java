@@ -17,7 +17,8 @@ class SchedulingQueueTest {
     private static final Set<ClusterEvent> POD_FREED_EVENTS = Set.of(ClusterEvent.POD_FREED);
 
     private final ManualClock clock = new ManualClock();
-    private final SchedulingQueue queue = new SchedulingQueue(clock, PodBackoff.STANDARD);
+    private final SchedulingQueue queue =
+            new SchedulingQueue(clock, SchedulingQueue.DEFAULT_BACKOFF);
 
     @Test
     void pollsByPriorityThenInArrivalOrder() {

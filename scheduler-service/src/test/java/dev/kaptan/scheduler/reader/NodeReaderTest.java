@@ -2,9 +2,9 @@ package dev.kaptan.scheduler.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
-import dev.kaptan.scheduler.model.Taint;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

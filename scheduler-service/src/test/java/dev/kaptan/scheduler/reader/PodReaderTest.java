@@ -2,9 +2,9 @@ package dev.kaptan.scheduler.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

@@ -2,9 +2,10 @@ package dev.kaptan.scheduler.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.scheduler.UpstreamTable;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.plugins.NodeAffinity;
 import dev.kaptan.scheduler.plugins.TaintToleration;
 

@@ -50,6 +50,7 @@ class DependencyRulesTest {
         "dev.kaptan.api.model..",
         "dev.kaptan.cel..",
         "dev.kaptan.api.engine..",
+        "dev.kaptan.helpers..",
         "dev.kaptan.service..",
         "dev.kaptan.client..",
         "dev.kaptan.scheduler..",
@@ -121,13 +122,29 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theModelDependsOnNoOtherModule() {
+    void theHelpersDependOnlyOnTheJdk() {
+        classes()
+                .that()
+                .resideInAPackage("dev.kaptan.helpers..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("dev.kaptan.helpers..", "java..", "org.jspecify..")
+                .because("every service and kaptan-junit load them")
+                .check(kaptan);
+    }
+
+    @Test
+    void theModelDependsOnlyOnTheHelpers() {
         noClasses()
                 .that(resideInAPackage("dev.kaptan.api.model.."))
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage("dev.kaptan..")
-                                .and(not(resideInAPackage("dev.kaptan.api.model.."))))
+                                .and(
+                                        not(
+                                                resideInAnyPackage(
+                                                        "dev.kaptan.api.model..",
+                                                        "dev.kaptan.helpers.."))))
                 .because("kinds are data that everybody may read")
                 .check(kaptan);
     }

@@ -9,11 +9,11 @@ import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.AuthorizerOrder;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cel.library.GoDurations;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
+import dev.kaptan.helpers.time.GoDuration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -192,7 +192,7 @@ public final class AuthorizationConfigFile {
             ObjectNode parent, String prefix, String name, String fallback) {
         String text = Json.text(parent, name);
         try {
-            return GoDurations.parse(text.isEmpty() ? fallback : text);
+            return GoDuration.parse(text.isEmpty() ? fallback : text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     prefix + name + ": must be a duration such as 30s, not " + text, e);

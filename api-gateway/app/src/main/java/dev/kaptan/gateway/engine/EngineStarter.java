@@ -3,6 +3,7 @@ package dev.kaptan.gateway.engine;
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.gateway.server.GracefulShutdown;
+import dev.kaptan.helpers.time.Backoff;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,17 +60,12 @@ public final class EngineStarter
         try {
             for (var pause = INITIAL_BACKOFF;
                     !closed && !tryStart(port);
-                    pause = nextBackoff(pause)) {
+                    pause = Backoff.doubled(pause, MAX_BACKOFF)) {
                 Thread.sleep(pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static Duration nextBackoff(Duration pause) {
-        var doubled = pause.multipliedBy(2);
-        return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
     private boolean tryStart(int port) {

@@ -6,6 +6,7 @@ import dev.kaptan.etcd.api.WatchGrpc;
 import dev.kaptan.etcd.api.WatchProgressRequest;
 import dev.kaptan.etcd.api.WatchRequest;
 import dev.kaptan.etcd.api.WatchResponse;
+import dev.kaptan.helpers.time.Backoff;
 
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
@@ -159,11 +160,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         }
 
         private Duration nextBackoff() {
-            if (responded) {
-                return INITIAL_BACKOFF;
-            }
-            var doubled = pause.multipliedBy(2);
-            return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
+            return responded ? INITIAL_BACKOFF : Backoff.doubled(pause, MAX_BACKOFF);
         }
 
         void create(EtcdWatch watch) {

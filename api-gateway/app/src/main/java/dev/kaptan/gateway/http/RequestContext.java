@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.cel.library.GoDurations;
+import dev.kaptan.helpers.time.GoDuration;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -63,7 +63,7 @@ public record RequestContext(RequestInfo info, QueryParameters query, LongAdder 
             return Duration.ZERO;
         }
         try {
-            return GoDurations.parse(text);
+            return GoDuration.parse(text);
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(
                     "invalid timeout specified in the request URL - " + e.getMessage());

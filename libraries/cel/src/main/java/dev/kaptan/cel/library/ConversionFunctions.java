@@ -5,6 +5,9 @@ import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.TypeValue;
 import dev.kaptan.cel.value.UInt;
 import dev.kaptan.cel.value.ValueFormatter;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.helpers.time.GoDuration;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -16,6 +19,8 @@ import java.util.regex.Pattern;
 
 /** The CEL type conversion functions. */
 final class ConversionFunctions {
+    /** A conversion has a constant cost, so its input must be bounded. */
+    private static final int MAX_DURATION_LENGTH = 100;
 
     private static final double TWO_TO_64 = 0x1p64;
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]+");
@@ -147,8 +152,11 @@ final class ConversionFunctions {
         if (value instanceof Duration) {
             return value;
         }
+        if (((String) value).length() > MAX_DURATION_LENGTH) {
+            throw CelException.conversion("string", "google.protobuf.Duration");
+        }
         try {
-            return GoDurations.parse((String) value);
+            return GoDuration.parse((String) value);
         } catch (IllegalArgumentException malformed) {
             throw CelException.conversion("string", "google.protobuf.Duration");
         }

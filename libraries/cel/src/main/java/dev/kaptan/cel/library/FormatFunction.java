@@ -8,6 +8,7 @@ import dev.kaptan.cel.value.MapValue;
 import dev.kaptan.cel.value.TypeValue;
 import dev.kaptan.cel.value.UInt;
 import dev.kaptan.cel.value.ValueFormatter;
+import dev.kaptan.helpers.GoStrings;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -83,9 +84,9 @@ final class FormatFunction {
     private static String nested(Object value, CostBudget budget) {
         budget.chargeWork(8);
         return switch (value) {
-            case String text -> StringFunctions.quote(text);
+            case String text -> GoStrings.quote(text);
             case Double number -> fixed(number, -1);
-            case BytesValue bytes -> "b" + StringFunctions.quote(bytes.decode());
+            case BytesValue bytes -> "b" + GoStrings.quote(bytes.decode());
             case Duration duration -> "duration(\"" + ValueFormatter.of(duration) + "\")";
             case OffsetDateTime time -> "timestamp(\"" + ValueFormatter.of(time) + "\")";
             case List<?> list ->

@@ -1,6 +1,9 @@
 package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.helpers.GoStrings;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -75,9 +78,7 @@ final class IpFunctions {
         String text = StringFunctions.text(value);
         if (text.contains("%") && text.contains(":")) {
             throw new CelException(
-                    "IP address "
-                            + StringFunctions.quote(text)
-                            + " with zone value is not allowed");
+                    "IP address " + GoStrings.quote(text) + " with zone value is not allowed");
         }
         try {
             IpAddress address = IpAddress.parse(text);
@@ -86,7 +87,7 @@ final class IpFunctions {
         } catch (IllegalArgumentException e) {
             throw new CelException(
                     "IP Address "
-                            + StringFunctions.quote(text)
+                            + GoStrings.quote(text)
                             + " parse error during conversion from string: "
                             + e.getMessage());
         }
@@ -97,7 +98,7 @@ final class IpFunctions {
             throw new CelException(
                     prefix
                             + "IPv4-mapped IPv6 address "
-                            + StringFunctions.quote(text)
+                            + GoStrings.quote(text)
                             + " is not allowed");
         }
     }

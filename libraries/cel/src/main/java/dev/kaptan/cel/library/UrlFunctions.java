@@ -3,6 +3,7 @@ package dev.kaptan.cel.library;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.LiteralMap;
 import dev.kaptan.cel.value.NamedValue;
+import dev.kaptan.helpers.GoStrings;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -134,7 +135,7 @@ public final class UrlFunctions {
     }
 
     private static IllegalArgumentException parseError(String text, String detail) {
-        return new IllegalArgumentException("parse " + StringFunctions.quote(text) + ": " + detail);
+        return new IllegalArgumentException("parse " + GoStrings.quote(text) + ": " + detail);
     }
 
     private static String hostname(Url url) {

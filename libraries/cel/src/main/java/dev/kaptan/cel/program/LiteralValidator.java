@@ -12,10 +12,10 @@ import dev.cel.common.ast.CelExprVisitor;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.kaptan.cel.library.FormatClause;
-import dev.kaptan.cel.library.GoDurations;
 import dev.kaptan.cel.library.GoTimes;
 import dev.kaptan.cel.library.RegexFunctions;
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.helpers.time.GoDuration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ final class LiteralValidator extends CelExprVisitor {
     protected void visit(CelExpr expr, CelCall call) {
         switch (call.function()) {
             case "matches" -> literal(call, "matches", RegexFunctions::pattern);
-            case "duration" -> literal(call, "duration", GoDurations::parse);
+            case "duration" -> literal(call, "duration", GoDuration::parse);
             case "timestamp" -> literal(call, "timestamp", GoTimes::parse);
             case "format" -> {
                 format(expr, call);

@@ -1,11 +1,11 @@
 package dev.kaptan.cel.schema;
 
-import dev.kaptan.cel.library.GoDurations;
 import dev.kaptan.cel.library.GoTimes;
 import dev.kaptan.cel.type.DeclaredType;
 import dev.kaptan.cel.value.BytesValue;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CelNull;
+import dev.kaptan.helpers.time.GoDuration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ public final class JsonValues {
                 case "double" -> json.isNumber() ? json.doubleValue() : typeMismatch(json, type);
                 case "bool" -> json.isBoolean() ? json.booleanValue() : typeMismatch(json, type);
                 case "bytes" -> new BytesValue(Base64.getDecoder().decode(json.asString()));
-                case "google.protobuf.Duration" -> GoDurations.parse(json.asString());
+                case "google.protobuf.Duration" -> GoDuration.parse(json.asString());
                 case "google.protobuf.Timestamp" -> timestamp(json.asString());
                 default -> json.isString() ? json.stringValue() : typeMismatch(json, type);
             };

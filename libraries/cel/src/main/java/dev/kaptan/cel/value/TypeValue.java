@@ -1,6 +1,8 @@
 package dev.kaptan.cel.value;
 
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -31,6 +33,8 @@ public record TypeValue(String name) {
             case Duration duration -> "google.protobuf.Duration";
             case OffsetDateTime time -> "google.protobuf.Timestamp";
             case Quantity quantity -> "kubernetes.Quantity";
+            case IpAddress address -> "net.IP";
+            case IpPrefix prefix -> "net.CIDR";
             case NamedValue named -> named.typeName();
             default -> throw new IllegalArgumentException("no CEL value: " + value.getClass());
         };

@@ -1,6 +1,6 @@
 package dev.kaptan.client.cache;
 
-import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,7 +2,7 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPHeaderFilter;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPPathModifier;
@@ -174,7 +174,7 @@ final class RouteRuleValidator {
             if (timeouts != null) {
                 Stream.of(timeouts.getRequest(), timeouts.getBackendRequest())
                         .filter(Objects::nonNull)
-                        .forEach(GoDuration::parse);
+                        .forEach(GoDuration::parseNonNegative);
             }
             return null;
         } catch (IllegalArgumentException e) {

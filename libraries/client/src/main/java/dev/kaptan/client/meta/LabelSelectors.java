@@ -1,5 +1,7 @@
 package dev.kaptan.client.meta;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
+
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 
@@ -43,15 +45,11 @@ public final class LabelSelectors {
 
     private static boolean matches(
             LabelSelectorRequirement requirement, Map<String, String> labels) {
-        var value = labels.get(requirement.getKey());
-        return switch (requirement.getOperator()) {
-            case "In" -> value != null && requirement.getValues().contains(value);
-            case "NotIn" -> value == null || !requirement.getValues().contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
-            default ->
-                    throw new IllegalArgumentException(
-                            "unknown operator '" + requirement.getOperator() + "' in a selector");
-        };
+        var operator = SelectorRequirement.Operator.find(requirement.getOperator());
+        if (operator == null) {
+            throw new IllegalArgumentException(
+                    "unknown operator '" + requirement.getOperator() + "' in a selector");
+        }
+        return operator.matches(labels.get(requirement.getKey()), requirement.getValues());
     }
 }

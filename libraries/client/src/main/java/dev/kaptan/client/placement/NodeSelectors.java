@@ -1,6 +1,7 @@
 package dev.kaptan.client.placement;
 
 import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.helpers.selector.SelectorRequirement;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
@@ -47,24 +48,7 @@ public final class NodeSelectors {
     }
 
     private static boolean matches(NodeSelectorRequirement requirement, @Nullable String value) {
-        var values = requirement.getValues();
-        return switch (requirement.getOperator()) {
-            case "In" -> value != null && values.contains(value);
-            case "NotIn" -> value == null || !values.contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
-            case "Gt" -> value != null && compare(value, values.getFirst()) > 0;
-            case "Lt" -> value != null && compare(value, values.getFirst()) < 0;
-            default -> false;
-        };
-    }
-
-    /** Returns 0, which satisfies neither Gt nor Lt, if either value is not a number. */
-    private static int compare(String value, String bound) {
-        try {
-            return Long.compare(Long.parseLong(value), Long.parseLong(bound));
-        } catch (NumberFormatException notComparable) {
-            return 0;
-        }
+        var operator = SelectorRequirement.Operator.find(requirement.getOperator());
+        return operator != null && operator.matches(value, requirement.getValues());
     }
 }

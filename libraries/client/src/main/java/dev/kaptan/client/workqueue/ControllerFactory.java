@@ -1,5 +1,7 @@
 package dev.kaptan.client.workqueue;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import io.micrometer.core.instrument.MeterRegistry;
 
 import java.time.InstantSource;

@@ -1,5 +1,7 @@
 package dev.kaptan.client.workqueue;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;

@@ -2,6 +2,8 @@ package dev.kaptan.client.workqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,10 @@
 package dev.kaptan.service.httpclient;
 
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
+
 import org.jspecify.annotations.Nullable;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +24,9 @@ final class NoProxyList {
 
         record Wildcard() implements Entry {}
 
-        record CidrRange(byte[] start, int prefix) implements Entry {}
+        record CidrRange(IpPrefix range) implements Entry {}
 
-        record Address(InetAddress address, int port) implements Entry {}
+        record Address(IpAddress address, int port) implements Entry {}
 
         /**
          * A domain entry.
@@ -52,13 +53,11 @@ final class NoProxyList {
         if (text.equals("*")) {
             return new Entry.Wildcard();
         }
-        int slash = text.indexOf('/');
-        InetAddress start = slash < 0 ? null : parseIpLiteral(text.substring(0, slash));
-        if (start != null && text.substring(slash + 1).matches("\\d{1,3}")) {
-            return new Entry.CidrRange(
-                    start.getAddress(), Integer.parseInt(text.substring(slash + 1)));
+        IpPrefix range = IpPrefix.parseOrNull(text);
+        if (range != null) {
+            return new Entry.CidrRange(range);
         }
-        InetAddress whole = parseIpLiteral(text);
+        IpAddress whole = parseIpLiteral(text);
         if (whole != null) {
             return new Entry.Address(whole, ANY_PORT);
         }
@@ -66,7 +65,7 @@ final class NoProxyList {
         boolean hasPort = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
         int port = hasPort ? Integer.parseInt(text.substring(colon + 1)) : ANY_PORT;
         String host = hasPort ? text.substring(0, colon) : text;
-        InetAddress address = parseIpLiteral(host);
+        IpAddress address = parseIpLiteral(host);
         if (address != null) {
             return new Entry.Address(address, port);
         }
@@ -79,20 +78,19 @@ final class NoProxyList {
     /** Whether the server is reached without a proxy. Loopback addresses always are. */
     boolean bypassesProxy(String host, int port) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        InetAddress address = parseIpLiteral(name);
-        if (name.equals("localhost") || (address != null && address.isLoopbackAddress())) {
+        IpAddress address = parseIpLiteral(name);
+        if (name.equals("localhost") || (address != null && address.loopback())) {
             return true;
         }
         return entries.stream().anyMatch(entry -> matches(entry, name, address, port));
     }
 
     private static boolean matches(
-            Entry entry, String name, @Nullable InetAddress address, int port) {
+            Entry entry, String name, @Nullable IpAddress address, int port) {
         return switch (entry) {
             case Entry.Wildcard() -> true;
-            case Entry.CidrRange(byte[] start, int prefix) ->
-                    address != null && isWithin(address.getAddress(), start, prefix);
-            case Entry.Address(InetAddress one, int only) ->
+            case Entry.CidrRange(IpPrefix range) -> address != null && range.contains(address);
+            case Entry.Address(IpAddress one, int only) ->
                     one.equals(address) && (only == ANY_PORT || only == port);
             case Entry.Domain(String suffix, boolean includesDomainItself, int only) ->
                     (name.endsWith(suffix)
@@ -101,32 +99,10 @@ final class NoProxyList {
         };
     }
 
-    private static boolean isWithin(byte[] address, byte[] start, int prefix) {
-        if (address.length != start.length || prefix > Byte.SIZE * start.length) {
-            return false;
-        }
-        for (int bit = 0; bit < prefix; bit++) {
-            int mask = 0x80 >> bit % Byte.SIZE;
-            if (((address[bit / Byte.SIZE] ^ start[bit / Byte.SIZE]) & mask) != 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Parses an IP literal; returns null for a host name, without a DNS lookup. */
-    private static @Nullable InetAddress parseIpLiteral(String text) {
-        String bare =
-                text.startsWith("[") && text.endsWith("]")
-                        ? text.substring(1, text.length() - 1)
-                        : text;
-        if (!bare.matches("\\d+\\.\\d+\\.\\d+\\.\\d+|[0-9a-f.]*:[0-9a-f.]*:[0-9a-f.:]*")) {
-            return null;
-        }
-        try {
-            return InetAddress.getByName(bare);
-        } catch (UnknownHostException noAddress) {
-            return null;
-        }
+    /** Parses an IP literal, with or without brackets; returns null for a host name. */
+    private static @Nullable IpAddress parseIpLiteral(String text) {
+        boolean brackets = text.startsWith("[") && text.endsWith("]");
+        var address = IpAddress.parseOrNull(brackets ? text.substring(1, text.length() - 1) : text);
+        return address == null ? null : address.unmapped();
     }
 }

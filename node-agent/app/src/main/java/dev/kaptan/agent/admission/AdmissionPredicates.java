@@ -4,10 +4,11 @@ import dev.kaptan.agent.admission.PredicateFailure.InsufficientResource;
 import dev.kaptan.agent.admission.PredicateFailure.NodeMismatch;
 import dev.kaptan.agent.admission.PredicateFailure.UnsupportedPod;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.PodRequests;
-import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.client.placement.NodeSelectors;
 import dev.kaptan.client.placement.Tolerations;
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.client.resource.ResourceLists;
+import dev.kaptan.helpers.resource.Resources;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -89,20 +90,19 @@ final class AdmissionPredicates {
     }
 
     private List<InsufficientResource> insufficientResources() {
-        var capacity = ResourceAmounts.of(node.getStatus().getAllocatable());
+        var capacity = ResourceLists.resources(node.getStatus().getAllocatable());
         var wants = PodRequests.of(pod);
         var names = new ArrayList<>(List.of(PODS, "cpu", "memory", "ephemeral-storage"));
-        names.addAll(new TreeSet<>(wants.others().keySet()));
+        names.addAll(new TreeSet<>(wants.extended().keySet()));
         var found = new ArrayList<InsufficientResource>();
         for (var name : names) {
-            long desired = name.equals(PODS) ? 1 : wants.of(name);
+            long desired = name.equals(PODS) ? 1 : wants.get(name);
             long used = others.stream().mapToLong(other -> other.amount(name)).sum();
             // As upstream, extended resources that the node lacks are treated as cluster-level
             // resources.
-            boolean foreign =
-                    ResourceAmounts.isExtended(name) && !capacity.others().containsKey(name);
-            if (desired > 0 && !foreign && desired > capacity.of(name) - used) {
-                found.add(new InsufficientResource(name, desired, used, capacity.of(name)));
+            boolean foreign = Resources.isExtended(name) && !capacity.extended().containsKey(name);
+            if (desired > 0 && !foreign && desired > capacity.get(name) - used) {
+                found.add(new InsufficientResource(name, desired, used, capacity.get(name)));
             }
         }
         return found;

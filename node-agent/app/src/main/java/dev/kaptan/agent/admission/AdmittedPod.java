@@ -1,6 +1,6 @@
 package dev.kaptan.agent.admission;
 
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.helpers.resource.Resources;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -9,10 +9,10 @@ import io.fabric8.kubernetes.api.model.Pod;
  *
  * @param allocated its allocated resources, which may differ from its requests during a resize
  */
-record AdmittedPod(Pod pod, ResourceAmounts allocated) {
+record AdmittedPod(Pod pod, Resources allocated) {
 
     /** Every Pod uses one unit of the {@code pods} resource. */
     long amount(String resource) {
-        return resource.equals(AdmissionPredicates.PODS) ? 1 : allocated.of(resource);
+        return resource.equals(AdmissionPredicates.PODS) ? 1 : allocated.get(resource);
     }
 }

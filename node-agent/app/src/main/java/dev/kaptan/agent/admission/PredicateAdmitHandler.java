@@ -8,7 +8,7 @@ import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.resize.AllocationManager;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.client.resource.ResourceLists;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -104,7 +104,7 @@ public final class PredicateAdmitHandler {
     private static boolean hasAllocatable(Node node) {
         return node.getStatus() != null
                 && node.getStatus().getAllocatable() != null
-                && ResourceAmounts.of(node.getStatus().getAllocatable()).cpuMillis() > 0;
+                && ResourceLists.resources(node.getStatus().getAllocatable()).cpuMillis() > 0;
     }
 
     private boolean victimsHaveTerminated(String uid) {

@@ -2,7 +2,8 @@ package dev.kaptan.agent.admission;
 
 import dev.kaptan.agent.admission.PredicateFailure.InsufficientResource;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.QosClass;
+import dev.kaptan.client.resource.PodQos;
+import dev.kaptan.helpers.resource.QosClass;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -43,8 +44,7 @@ final class PreemptionVictims {
                 residents.stream()
                         .filter(admittedPod -> isPreemptable(critical, admittedPod.pod()))
                         .collect(
-                                Collectors.groupingBy(
-                                        admittedPod -> QosClass.of(admittedPod.pod())));
+                                Collectors.groupingBy(admittedPod -> PodQos.of(admittedPod.pod())));
         var bestEffort = lesser.getOrDefault(QosClass.BEST_EFFORT, List.of());
         var burstable = lesser.getOrDefault(QosClass.BURSTABLE, List.of());
         var guaranteed = lesser.getOrDefault(QosClass.GUARANTEED, List.of());

@@ -2,10 +2,10 @@ package dev.kaptan.agent.boot;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.simulated.SimulatedContainerScript;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.RuntimeInfo;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.cri.CriRuntime;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -58,7 +58,7 @@ final class ContainerRuntimeFactory {
                 engine,
                 properties.nodeName(),
                 logs(properties),
-                Cidr.parse(properties.clusterCidr()));
+                Ipv4Cidr.parseSubnet(properties.clusterCidr()));
     }
 
     private static CriSettings external(AgentProperties properties, Path socket) {

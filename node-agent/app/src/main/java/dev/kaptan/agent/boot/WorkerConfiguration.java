@@ -37,7 +37,6 @@ import dev.kaptan.agent.resize.AllocationCheckpoints;
 import dev.kaptan.agent.resize.AllocationManager;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.simulated.SimulatedVolumes;
-import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.agent.volume.ClusterDns;
 import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
@@ -62,7 +61,9 @@ import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.agent.worker.TerminationMessageReader;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.client.resource.ResourceLists;
 import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.runtime.ContainerRuntime;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -333,10 +334,10 @@ class WorkerConfiguration {
                 new PredicateAdmitHandler(node, pods::all, view::of, allocations, evictions::add));
     }
 
-    private static ResourceAmounts allocatable(@Nullable Node node) {
+    private static Resources allocatable(@Nullable Node node) {
         return node == null || node.getStatus() == null
-                ? ResourceAmounts.NONE
-                : ResourceAmounts.of(node.getStatus().getAllocatable());
+                ? Resources.NONE
+                : ResourceLists.resources(node.getStatus().getAllocatable());
     }
 
     @Bean(destroyMethod = "close")

@@ -2,7 +2,8 @@ package dev.kaptan.agent.container;
 
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.spec.QosClass;
+import dev.kaptan.client.resource.PodQos;
+import dev.kaptan.helpers.resource.QosClass;
 import dev.kaptan.runtime.ContainerResources;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -47,7 +48,7 @@ public final class CgroupResourceCalculator {
                 memoryLimit,
                 PodAccessors.isNodeCritical(pod)
                         ? GUARANTEED_OOM_SCORE
-                        : oomScore(QosClass.of(pod), memoryRequest, nodeMemory),
+                        : oomScore(PodQos.of(pod), memoryRequest, nodeMemory),
                 hugePages(limits));
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.agent.csi;
 import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.helpers.time.Backoff;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;

@@ -3,7 +3,8 @@ package dev.kaptan.agent.eviction;
 import dev.kaptan.agent.eviction.EvictionSignal.PressureCondition;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.QosClass;
+import dev.kaptan.client.resource.PodQos;
+import dev.kaptan.helpers.resource.QosClass;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -153,7 +154,7 @@ public final class EvictionManager {
             return null;
         }
         if (conditions.equals(EnumSet.of(PressureCondition.MEMORY_PRESSURE))
-                && (QosClass.of(pod) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod))) {
+                && (PodQos.of(pod) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod))) {
             return null;
         }
         var names = conditions.stream().map(PressureCondition::apiName).toList();

@@ -1,9 +1,9 @@
 package dev.kaptan.agent.eviction;
 
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.spec.PodRequests;
 import dev.kaptan.agent.spec.QuantityFormatter;
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.helpers.resource.Resources;
 
 import java.util.function.ToLongFunction;
 
@@ -28,12 +28,12 @@ final class EvictionMessages {
         if (signal.isCount()) {
             return text.toString(); // these resources have no requests
         }
-        ToLongFunction<ResourceAmounts> amount =
+        ToLongFunction<Resources> amount =
                 signal == EvictionSignal.MEMORY
-                        ? ResourceAmounts::memoryBytes
-                        : ResourceAmounts::diskBytes;
+                        ? Resources::memoryBytes
+                        : Resources::ephemeralBytes;
         for (var container : PodContainer.all(candidate.pod())) {
-            long request = amount.applyAsLong(PodRequests.of(container));
+            long request = amount.applyAsLong(PodRequests.ofContainer(container.spec()));
             long usage = candidate.usage().getOrDefault(container.name(), 0L);
             if (usage > request) {
                 text.append(

@@ -2,8 +2,8 @@ package dev.kaptan.agent.eviction;
 
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.PodRequests;
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -97,7 +97,7 @@ public final class PodUsageCollector {
     private EvictionCandidate disk(Pod pod) {
         var storage = storage(pod, true);
         return new EvictionCandidate(
-                pod, requests(pod).diskBytes(), storage.containers(), storage.volumes());
+                pod, requests(pod).ephemeralBytes(), storage.containers(), storage.volumes());
     }
 
     /**
@@ -112,7 +112,7 @@ public final class PodUsageCollector {
         return new PodStorageUsage(usage, emptyDirs.apply(pod));
     }
 
-    private static ResourceAmounts requests(Pod pod) {
+    private static Resources requests(Pod pod) {
         return PodRequests.of(pod);
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.agent.handler;
 import com.google.protobuf.Int32Value;
 import com.google.protobuf.StringValue;
 
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 
 import io.fabric8.kubernetes.api.model.GRPCAction;
 import io.grpc.CallOptions;

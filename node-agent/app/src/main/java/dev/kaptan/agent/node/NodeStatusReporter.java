@@ -3,7 +3,7 @@ package dev.kaptan.agent.node;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
 import io.fabric8.kubernetes.api.model.Node;

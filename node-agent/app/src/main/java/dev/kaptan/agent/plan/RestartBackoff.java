@@ -1,5 +1,7 @@
 package dev.kaptan.agent.plan;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -24,8 +26,7 @@ public record RestartBackoff(Duration delay, Instant since) {
         if (previous == null || previous.expired(failedAt)) {
             return new RestartBackoff(INITIAL_DELAY, now);
         }
-        var doubled = previous.delay.multipliedBy(2);
-        return new RestartBackoff(doubled.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : doubled, now);
+        return new RestartBackoff(Backoff.doubled(previous.delay, MAX_DELAY), now);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.kaptan.agent.plugin;
 
 import dev.kaptan.agent.plugin.PluginHandler.PluginRegistration;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.client.workqueue.Backoff;
+import dev.kaptan.helpers.time.Backoff;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

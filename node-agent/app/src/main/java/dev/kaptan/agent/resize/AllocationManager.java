@@ -4,9 +4,9 @@ import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.spec.ContainerLabels;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.spec.PodRequests;
 import dev.kaptan.agent.spec.ResizableResources;
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.helpers.resource.Resources;
 import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,7 +29,7 @@ public final class AllocationManager {
     private final AllocationCheckpoints files;
     private final Supplier<? extends Collection<Pod>> pods;
     private final Function<String, ObservedPod> observed;
-    private final Supplier<ResourceAmounts> allocatable;
+    private final Supplier<Resources> allocatable;
     private final Map<String, PodAllocation> known = new ConcurrentHashMap<>();
     private final ReentrantLock decisionLock = new ReentrantLock();
 
@@ -42,7 +42,7 @@ public final class AllocationManager {
             AllocationCheckpoints files,
             Supplier<? extends Collection<Pod>> pods,
             Function<String, ObservedPod> observed,
-            Supplier<ResourceAmounts> allocatable) {
+            Supplier<Resources> allocatable) {
         this.files = files;
         this.pods = pods;
         this.observed = observed;
@@ -94,7 +94,7 @@ public final class AllocationManager {
     }
 
     /** Returns the resources currently allocated to a Pod. */
-    public ResourceAmounts allocatedResources(Pod pod) {
+    public Resources allocatedResources(Pod pod) {
         return PodRequests.of(withAllocatedResources(pod, observed.apply(PodAccessors.uid(pod))));
     }
 
@@ -143,13 +143,13 @@ public final class AllocationManager {
         store(uid, new PodAllocation(allocated, applied));
     }
 
-    private ResourceAmounts usedByOthers(Pod pod) {
+    private Resources usedByOthers(Pod pod) {
         var uid = PodAccessors.uid(pod);
         return pods.get().stream()
                 .filter(other ->
                         !PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other))
                 .map(this::allocatedResources)
-                .reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
+                .reduce(Resources.NONE, Resources::plus);
     }
 
     /**

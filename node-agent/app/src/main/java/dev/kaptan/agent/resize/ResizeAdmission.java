@@ -1,6 +1,6 @@
 package dev.kaptan.agent.resize;
 
-import dev.kaptan.agent.spec.ResourceAmounts;
+import dev.kaptan.helpers.resource.Resources;
 
 /** Whether a Pod's resize fits on the node, with upstream's messages. Has no side effects. */
 sealed interface ResizeAdmission {
@@ -21,10 +21,7 @@ sealed interface ResizeAdmission {
      * @param used the resources of all other Pods
      */
     static ResizeAdmission of(
-            ResourceAmounts requested,
-            ResourceAmounts allocated,
-            ResourceAmounts used,
-            ResourceAmounts allocatable) {
+            Resources requested, Resources allocated, Resources used, Resources allocatable) {
         boolean moreCpu = requested.cpuMillis() > allocated.cpuMillis();
         boolean moreMemory = requested.memoryBytes() > allocated.memoryBytes();
         if (moreMemory && requested.memoryBytes() > allocatable.memoryBytes()) {

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.spec;
 
+import dev.kaptan.client.resource.ResourceLists;
+
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 
@@ -86,7 +88,7 @@ public record ResizableResources(SortedMap<String, String> amounts) {
             return -1;
         }
         var resource = name.substring(name.indexOf('.') + 1);
-        var amount = ResourceAmounts.of(Map.of(resource, new Quantity(text)));
+        var amount = ResourceLists.resources(Map.of(resource, new Quantity(text)));
         return resource.equals("cpu") ? amount.cpuMillis() : amount.memoryBytes();
     }
 

@@ -7,7 +7,7 @@ import dev.kaptan.agent.plan.PodPlan;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.PodContainer.ContainerRole;
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.ContainerState.Running;

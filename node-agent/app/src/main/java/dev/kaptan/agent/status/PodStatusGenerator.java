@@ -3,7 +3,7 @@ package dev.kaptan.agent.status;
 import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.spec.QosClass;
+import dev.kaptan.client.resource.PodQos;
 
 import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -41,7 +41,7 @@ public final class PodStatusGenerator {
                         .withContainerStatuses(mains)
                         .withEphemeralContainerStatuses(
                                 statuses.of(PodContainer.ephemeralContainers(pod)))
-                        .withQosClass(QosClass.of(pod).apiName())
+                        .withQosClass(PodQos.of(pod).apiName())
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
         addIp(status, ip(input));
@@ -103,7 +103,7 @@ public final class PodStatusGenerator {
                 .withPhase(PodPhase.FAILED)
                 .withReason(reason)
                 .withMessage("Pod was rejected: " + why)
-                .withQosClass(QosClass.of(pod).apiName())
+                .withQosClass(PodQos.of(pod).apiName())
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
     }

@@ -11,6 +11,7 @@ import dev.kaptan.agent.status.PodStatusGenerator;
 import dev.kaptan.agent.status.PodStatusInput;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.trace.TracedPod;
+import dev.kaptan.helpers.time.Backoff;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -167,8 +168,7 @@ final class PodWorker implements Runnable {
             LOG.warn("Failed to sync pod {}, retrying in {}: {}", uid, retry, e.getMessage());
             LOG.debug("pod {}", uid, e);
             var nextSync = context.clock().instant().plus(retry);
-            var doubled = retry.multipliedBy(2);
-            retry = doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY;
+            retry = Backoff.doubled(retry, MAX_RETRY);
             return nextSync;
         }
     }

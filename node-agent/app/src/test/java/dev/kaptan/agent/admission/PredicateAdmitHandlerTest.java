@@ -10,9 +10,10 @@ import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.resize.AllocationCheckpoints;
 import dev.kaptan.agent.resize.AllocationManager;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.spec.ResourceAmounts;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.client.resource.ResourceLists;
+import dev.kaptan.helpers.resource.Resources;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -79,7 +80,7 @@ class PredicateAdmitHandlerTest {
                         new AllocationCheckpoints(directory::resolve),
                         pods::values,
                         this::observed,
-                        () -> ResourceAmounts.NONE);
+                        () -> Resources.NONE);
         admitHandler =
                 new PredicateAdmitHandler(
                         node,
@@ -354,6 +355,6 @@ class PredicateAdmitHandlerTest {
 
     private static long cpu(Pod pod) {
         var requests = pod.getSpec().getContainers().getFirst().getResources().getRequests();
-        return ResourceAmounts.of(requests).cpuMillis();
+        return ResourceLists.resources(requests).cpuMillis();
     }
 }

@@ -3,9 +3,9 @@ package dev.kaptan.agent.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.spec.QosClass;
 import dev.kaptan.agent.testing.UpstreamTable;
 import dev.kaptan.agent.testing.UpstreamTable.UpstreamCase;
+import dev.kaptan.client.resource.PodQos;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -36,7 +36,7 @@ class UpstreamOomScoreTest {
         }
         assertThat(upstreamCase.expectedMap())
                 .containsEntry("oomScoreAdj", scores)
-                .containsEntry("qosClass", QosClass.of(pod).apiName());
+                .containsEntry("qosClass", PodQos.of(pod).apiName());
     }
 
     /** The other columns, Pod-level requests and limits, belong to the scheduler. */
@@ -51,6 +51,6 @@ class UpstreamOomScoreTest {
         pod.setSpec(
                 io.fabric8.kubernetes.client.utils.Serialization.unmarshal(
                         spec, io.fabric8.kubernetes.api.model.PodSpec.class));
-        assertThat(QosClass.of(pod).apiName()).isEqualTo(expected);
+        assertThat(PodQos.of(pod).apiName()).isEqualTo(expected);
     }
 }

@@ -3,6 +3,8 @@ package dev.kaptan.agent.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.UpstreamTable;
+import dev.kaptan.client.resource.PodRequests;
+import dev.kaptan.client.resource.ResourceLists;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -34,6 +36,6 @@ class UpstreamRequestsTest {
         Serialization.unmarshal(requests, Map.class)
                 .forEach((name, amount) ->
                         expected.put(String.valueOf(name), new Quantity(String.valueOf(amount))));
-        assertThat(PodRequests.of(pod)).isEqualTo(ResourceAmounts.of(expected));
+        assertThat(PodRequests.of(pod)).isEqualTo(ResourceLists.resources(expected));
     }
 }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.client.gateway.ResolvedBackend;
 import dev.kaptan.client.gateway.ResolvedRouteRule;
-import dev.kaptan.client.meta.GoDuration;
+import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
@@ -63,7 +63,7 @@ final class HttpRouteRuleAction {
 
     /** Zero means no timeout. */
     private static @Nullable Duration parseTimeout(@Nullable String text) {
-        var duration = text == null ? Duration.ZERO : GoDuration.parse(text);
+        var duration = text == null ? Duration.ZERO : GoDuration.parseNonNegative(text);
         return duration.isZero() ? null : duration;
     }
 

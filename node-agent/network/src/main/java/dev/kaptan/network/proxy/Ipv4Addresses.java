@@ -1,5 +1,8 @@
 package dev.kaptan.network.proxy;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,29 +24,6 @@ public final class Ipv4Addresses {
     private static final List<String> SPECIAL =
             List.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3");
 
-    private record Cidr(long first, int prefix) {
-
-        static Cidr parse(String text) {
-            int slash = text.indexOf('/');
-            int prefix = Integer.parseInt(text.substring(slash + 1));
-            long address = Integer.toUnsignedLong(number(text.substring(0, slash)));
-            return new Cidr(address >> (32 - prefix) << (32 - prefix), prefix);
-        }
-
-        boolean contains(Cidr other) {
-            return prefix <= other.prefix && other.first >> (32 - prefix) == first >> (32 - prefix);
-        }
-
-        long last() {
-            return first | 0xffff_ffffL >> prefix;
-        }
-
-        @Override
-        public String toString() {
-            return text(first) + "/" + prefix;
-        }
-    }
-
     private Ipv4Addresses() {}
 
     /** Returns whether the text is a dotted-decimal IPv4 address. */
@@ -58,7 +38,7 @@ public final class Ipv4Addresses {
 
     /** Returns whether a CIDR contains an address. */
     public static boolean isWithin(String address, String range) {
-        return Cidr.parse(range).contains(Cidr.parse(address + "/32"));
+        return Ipv4Cidr.parse(range).contains(Ipv4.parse(address));
     }
 
     /**
@@ -71,28 +51,24 @@ public final class Ipv4Addresses {
 
     /** Returns whether a CIDR lies within a strictly larger one. */
     public static boolean isPartOf(String range, String larger) {
-        var part = Cidr.parse(range);
-        var whole = Cidr.parse(larger);
+        var part = Ipv4Cidr.parse(range);
+        var whole = Ipv4Cidr.parse(larger);
         return whole.prefix() < part.prefix() && whole.contains(part);
     }
 
     /** Returns the lowest address of a CIDR. */
     public static String first(String range) {
-        return text(Cidr.parse(range).first());
+        return Ipv4Cidr.parse(range).first().toString();
     }
 
     /** Returns the highest address of a CIDR. */
     public static String last(String range) {
-        return text(Cidr.parse(range).last());
+        return Ipv4Cidr.parse(range).last().toString();
     }
 
     /** Converts an address to a number, with the first octet in the highest bits. */
     public static int number(String address) {
-        int number = 0;
-        for (var part : address.split("\\.", -1)) {
-            number = number << 8 | Integer.parseInt(part);
-        }
-        return number;
+        return Ipv4.parse(address).bits();
     }
 
     /**
@@ -107,12 +83,7 @@ public final class Ipv4Addresses {
 
     /** Formats the lowest 32 bits as a dotted-decimal address. */
     public static String text(long address) {
-        return "%d.%d.%d.%d"
-                .formatted(
-                        address >> 24 & 0xff,
-                        address >> 16 & 0xff,
-                        address >> 8 & 0xff,
-                        address & 0xff);
+        return new Ipv4((int) address).toString();
     }
 
     /**
@@ -124,17 +95,17 @@ public final class Ipv4Addresses {
                 ranges.stream()
                         .map(String::strip)
                         .filter(cidr -> PADDED_RANGE.matcher(cidr).matches())
-                        .map(Cidr::parse)
+                        .map(Ipv4Cidr::parse)
                         .sorted(
-                                Comparator.comparingLong(Cidr::first)
-                                        .thenComparingInt(Cidr::prefix))
+                                Comparator.comparingLong((Ipv4Cidr cidr) -> cidr.first().number())
+                                        .thenComparingInt(Ipv4Cidr::prefix))
                         .toList();
-        var kept = new ArrayList<Cidr>();
+        var kept = new ArrayList<Ipv4Cidr>();
         for (var cidr : sorted) {
             if (kept.isEmpty() || !kept.getLast().contains(cidr)) {
                 kept.add(cidr);
             }
         }
-        return kept.stream().map(Cidr::toString).toList();
+        return kept.stream().map(Ipv4Cidr::toString).toList();
     }
 }

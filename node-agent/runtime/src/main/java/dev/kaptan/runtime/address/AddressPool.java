@@ -1,5 +1,8 @@
 package dev.kaptan.runtime.address;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
@@ -13,7 +16,7 @@ import java.util.Set;
  * @param leases the allocated addresses, each with the sequence number at which the engine
  *     confirmed it; {@link #PENDING} until then
  */
-public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long sequence) {
+public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, long sequence) {
 
     public static final long PENDING = Long.MAX_VALUE;
 
@@ -26,7 +29,7 @@ public record AddressPool(Cidr range, Map<Ipv4, Long> leases, int cursor, long s
         leases = Map.copyOf(leases);
     }
 
-    public static AddressPool of(Cidr range, Set<Ipv4> taken) {
+    public static AddressPool of(Ipv4Cidr range, Set<Ipv4> taken) {
         return new AddressPool(range, Map.of(), FIRST, 0).refreshed(taken, 0);
     }
 

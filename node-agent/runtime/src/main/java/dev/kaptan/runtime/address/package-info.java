@@ -1,4 +1,4 @@
-/** Value types for IPv4 addresses, CIDR ranges and address allocation. It never calls an engine. */
+/** Allocates Pod IP addresses. It never calls an engine. */
 @NullMarked
 package dev.kaptan.runtime.address;
 

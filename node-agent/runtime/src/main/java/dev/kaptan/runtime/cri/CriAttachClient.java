@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.cri.api.Cri.AttachRequest;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -42,7 +43,9 @@ final class CriAttachClient {
 
     /** Polls the container, because the streams do not report its exit and may end before it. */
     private int awaitExit(String containerId) throws InterruptedException {
-        for (Duration pause = INITIAL_POLL_DELAY; ; pause = nextDelay(pause)) {
+        for (Duration pause = INITIAL_POLL_DELAY;
+                ;
+                pause = Backoff.doubled(pause, MAX_POLL_DELAY)) {
             Container container = containers.find(containerId);
             if (container == null) {
                 throw ContainerRuntimeException.notFound(containerId);
@@ -52,10 +55,5 @@ final class CriAttachClient {
             }
             Thread.sleep(pause);
         }
-    }
-
-    private static Duration nextDelay(Duration pause) {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(MAX_POLL_DELAY) < 0 ? twice : MAX_POLL_DELAY;
     }
 }

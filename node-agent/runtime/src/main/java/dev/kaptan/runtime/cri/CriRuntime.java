@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -21,7 +22,6 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.Subscription;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -101,9 +101,9 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public void updatePodCidr(String podCidr) {
-        Cidr range;
+        Ipv4Cidr range;
         try {
-            range = Cidr.parse(podCidr);
+            range = Ipv4Cidr.parseSubnet(podCidr);
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
@@ -82,7 +83,7 @@ final class DockerEventWatcher implements Subscription, Runnable {
                 if (!closed) {
                     LOG.debug("No events from the engine, retrying in {}", pause, e);
                     pause(pause);
-                    pause = nextDelay(pause);
+                    pause = Backoff.doubled(pause, MAX_BACKOFF);
                 }
             } finally {
                 disconnect();
@@ -128,11 +129,6 @@ final class DockerEventWatcher implements Subscription, Runnable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closing: the loop ends
         }
-    }
-
-    private static Duration nextDelay(Duration pause) {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(MAX_BACKOFF) < 0 ? twice : MAX_BACKOFF;
     }
 
     private void disconnect() {

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.docker;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ExecResult;
@@ -139,7 +140,9 @@ final class DockerExecClient {
 
     /** The streams end a moment before the engine knows the exit code. */
     private int exitCode(String exec) throws InterruptedException {
-        for (Duration pause = Duration.ofMillis(5); ; pause = nextDelay(pause)) {
+        for (Duration pause = Duration.ofMillis(5);
+                ;
+                pause = Backoff.doubled(pause, MAX_POLL_DELAY)) {
             var state =
                     DockerExceptionTranslator.translated(
                             Kind.EXEC, () -> engine.commands().inspectExecCmd(exec).exec());
@@ -149,10 +152,5 @@ final class DockerExecClient {
             }
             Thread.sleep(pause);
         }
-    }
-
-    private static Duration nextDelay(Duration pause) {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(MAX_POLL_DELAY) < 0 ? twice : MAX_POLL_DELAY;
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.docker;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -20,7 +21,6 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.Subscription;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.docker.network.DefaultBridgeNetwork;
 import dev.kaptan.runtime.docker.network.DockerBridgeProvisioner;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -112,7 +112,7 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public void updatePodCidr(String podCidr) {
         try {
-            network.setPodCidr(Cidr.parse(podCidr));
+            network.setPodCidr(Ipv4Cidr.parseSubnet(podCidr));
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.NETWORK, String.valueOf(e.getMessage()), e);

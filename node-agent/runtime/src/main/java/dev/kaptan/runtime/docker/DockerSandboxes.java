@@ -4,12 +4,12 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerNetwork;
 
+import dev.kaptan.helpers.net.Ipv4;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
-import dev.kaptan.runtime.address.Ipv4;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
 import dev.kaptan.runtime.docker.network.NetworkAssignment;

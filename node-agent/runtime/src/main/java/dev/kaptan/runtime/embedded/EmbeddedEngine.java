@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
@@ -61,7 +61,7 @@ public final class EmbeddedEngine {
      * Returns the cluster's Pod CIDR, which nothing else on the host uses. It is chosen on the
      * first call and kept until the engine is removed.
      */
-    public static Cidr podRange(Path directory) {
+    public static Ipv4Cidr podRange(Path directory) {
         try {
             return PodCidrAllocator.ofHost().of(new EngineDirectoryLayout(directory));
         } catch (IOException e) {
@@ -74,7 +74,7 @@ public final class EmbeddedEngine {
      *
      * @throws ContainerRuntimeException if another cluster on the host uses it
      */
-    public static void usePodRange(Path directory, Cidr range) {
+    public static void usePodRange(Path directory, Ipv4Cidr range) {
         try {
             PodCidrAllocator.ofHost().use(range, new EngineDirectoryLayout(directory));
         } catch (IOException e) {
@@ -83,7 +83,7 @@ public final class EmbeddedEngine {
     }
 
     /** Returns the Pod CIDR that the engine has already claimed, or null. */
-    public static @Nullable Cidr claimedPodRange(Path directory) {
+    public static @Nullable Ipv4Cidr claimedPodRange(Path directory) {
         try {
             return PodCidrAllocator.readRecorded(
                     directory.resolve(EngineDirectoryLayout.POD_RANGE));
@@ -97,7 +97,7 @@ public final class EmbeddedEngine {
      *
      * @param logs the directory for the node's container logs
      */
-    public static CriSettings client(Path directory, String node, Path logs, Cidr podRange) {
+    public static CriSettings client(Path directory, String node, Path logs, Ipv4Cidr podRange) {
         var files = new EngineDirectoryLayout(directory);
         var network =
                 new CniSettings.Bridge(

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.KernelRoutes;
 
@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 record PodCidrAllocator(CidrClaims claims) {
 
     /** Upstream's customary range and the next ten. */
-    private static final List<Cidr> CANDIDATES =
+    private static final List<Ipv4Cidr> CANDIDATES =
             IntStream.rangeClosed(244, 254)
-                    .mapToObj(i -> Cidr.parse("10." + i + ".0.0/16"))
+                    .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/16"))
                     .toList();
 
     static PodCidrAllocator ofHost() {
         return new PodCidrAllocator(new CidrClaims(Path.of("/var/lib/kaptan/pod-ranges")));
     }
 
-    Cidr of(EngineDirectoryLayout files) throws IOException {
+    Ipv4Cidr of(EngineDirectoryLayout files) throws IOException {
         var chosen = readRecorded(files.podRange());
         if (chosen != null) {
             claims.tryClaim(chosen, files.directory());
@@ -51,7 +51,7 @@ record PodCidrAllocator(CidrClaims claims) {
     }
 
     /** Claims the range of a cluster on other hosts that this one joins. */
-    void use(Cidr range, EngineDirectoryLayout files) throws IOException {
+    void use(Ipv4Cidr range, EngineDirectoryLayout files) throws IOException {
         if (range.equals(readRecorded(files.podRange()))) {
             claims.tryClaim(range, files.directory());
             return;
@@ -75,14 +75,14 @@ record PodCidrAllocator(CidrClaims claims) {
     }
 
     /** Returns null if no range is recorded; a crash may leave an empty file. */
-    static @Nullable Cidr readRecorded(Path file) throws IOException {
+    static @Nullable Ipv4Cidr readRecorded(Path file) throws IOException {
         var text = Files.exists(file) ? Files.readString(file).strip() : "";
-        return text.isEmpty() ? null : Cidr.parse(text);
+        return text.isEmpty() ? null : Ipv4Cidr.parseSubnet(text);
     }
 
     /** Returns the ranges of running engines, which may have no Pod and therefore no route yet. */
-    private static List<Cidr> rangesOfRunningEngines() throws IOException {
-        var ranges = new ArrayList<Cidr>();
+    private static List<Ipv4Cidr> rangesOfRunningEngines() throws IOException {
+        var ranges = new ArrayList<Ipv4Cidr>();
         for (var directory : ContainerdProcess.directories()) {
             var range = readRecorded(directory.resolve(EngineDirectoryLayout.POD_RANGE));
             if (range != null) {

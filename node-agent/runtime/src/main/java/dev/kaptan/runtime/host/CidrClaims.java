@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +28,8 @@ public record CidrClaims(Path directory) {
      * @param taken ranges that must not be overlapped
      * @return null if none is free
      */
-    public @Nullable Cidr claimFirst(List<Cidr> candidates, List<Cidr> taken, Path owner)
-            throws IOException {
+    public @Nullable Ipv4Cidr claimFirst(
+            List<Ipv4Cidr> candidates, List<Ipv4Cidr> taken, Path owner) throws IOException {
         var occupied = new ArrayList<>(taken);
         while (true) {
             var range = firstFree(candidates, occupied);
@@ -40,14 +40,14 @@ public record CidrClaims(Path directory) {
         }
     }
 
-    static @Nullable Cidr firstFree(List<Cidr> candidates, List<Cidr> taken) {
+    static @Nullable Ipv4Cidr firstFree(List<Ipv4Cidr> candidates, List<Ipv4Cidr> taken) {
         return candidates.stream()
                 .filter(range -> taken.stream().noneMatch(other -> overlap(range, other)))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static boolean overlap(Cidr one, Cidr other) {
+    private static boolean overlap(Ipv4Cidr one, Ipv4Cidr other) {
         return one.contains(other) || other.contains(one);
     }
 
@@ -55,7 +55,7 @@ public record CidrClaims(Path directory) {
      * Returns false if another owner, running or not, has the range. Returns true if this process
      * cannot write to the directory; its claims then protect nothing.
      */
-    public boolean tryClaim(Cidr range, Path owner) throws IOException {
+    public boolean tryClaim(Ipv4Cidr range, Path owner) throws IOException {
         var claim = claimFile(range);
         try {
             Files.createDirectories(directory);
@@ -81,7 +81,7 @@ public record CidrClaims(Path directory) {
      *
      * @return whether this owner had it
      */
-    public boolean release(Cidr range, Path owner) throws IOException {
+    public boolean release(Ipv4Cidr range, Path owner) throws IOException {
         var claim = claimFile(range);
         boolean had = Files.exists(claim) && Files.readString(claim).equals(owner.toString());
         if (had) {
@@ -111,7 +111,7 @@ public record CidrClaims(Path directory) {
         return claims == null || claims.length == 0;
     }
 
-    private Path claimFile(Cidr range) {
+    private Path claimFile(Ipv4Cidr range) {
         return directory.resolve(range.first().toString());
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.host;
 
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ public final class KernelRoutes {
     private KernelRoutes() {}
 
     /** Returns an empty list on systems that do not expose the table. */
-    public static List<Cidr> read() throws IOException {
+    public static List<Ipv4Cidr> read() throws IOException {
         return Files.exists(TABLE) ? parse(Files.readAllLines(TABLE)) : List.of();
     }
 
@@ -24,13 +24,13 @@ public final class KernelRoutes {
      * Parses all destinations except the default route; addresses are little-endian hexadecimal
      * numbers (proc(5)).
      */
-    static List<Cidr> parse(List<String> table) {
+    static List<Ipv4Cidr> parse(List<String> table) {
         return table.stream()
                 .skip(1)
                 .map(line -> line.split("\t"))
                 .map(fields -> new int[] {address(fields[1]), Integer.bitCount(address(fields[7]))})
                 .filter(route -> route[1] >= 8 && route[1] <= 30)
-                .map(route -> new Cidr(new Ipv4(route[0]), route[1]))
+                .map(route -> Ipv4Cidr.subnet(new Ipv4(route[0]), route[1]))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.memory;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -28,7 +29,6 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.Subscription;
-import dev.kaptan.runtime.address.Cidr;
 
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +141,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     @Override
     public void updatePodCidr(String podCidr) {
         try {
-            sandboxes.setPodCidr(Cidr.parse(podCidr));
+            sandboxes.setPodCidr(Ipv4Cidr.parseSubnet(podCidr));
         } catch (IllegalArgumentException e) {
             throw ContainerRuntimeException.of(Kind.NETWORK, String.valueOf(e.getMessage()), e);
         }

@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.memory;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.address.AddressPool;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class InMemorySandboxStore {
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
 
-    void setPodCidr(Cidr range) {
+    void setPodCidr(Ipv4Cidr range) {
         pool.updateAndGet(now ->
                 now != null && now.range().equals(range) ? now : AddressPool.of(range, Set.of()));
     }

@@ -2,6 +2,9 @@ package dev.kaptan.runtime.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -12,7 +15,7 @@ import java.util.SplittableRandom;
 
 class AddressPoolTest {
 
-    private static final Cidr RANGE = Cidr.parse("10.244.3.0/28");
+    private static final Ipv4Cidr RANGE = Ipv4Cidr.parseSubnet("10.244.3.0/28");
 
     @Test
     void skipsTheNetworkGatewayAndBroadcastAddresses() {

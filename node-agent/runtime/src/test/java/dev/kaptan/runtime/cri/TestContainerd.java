@@ -2,12 +2,12 @@ package dev.kaptan.runtime.cri;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.adapter.ProcessResult;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.EngineSettings;
 import dev.kaptan.runtime.embedded.TestEngine;
@@ -30,7 +30,7 @@ final class TestContainerd implements AutoCloseable {
 
     private final Path directory;
     private final EmbeddedEngine engine;
-    private final Cidr podRange;
+    private final Ipv4Cidr podRange;
 
     private TestContainerd() throws IOException, InterruptedException {
         directory = Files.createTempDirectory("cri");
@@ -93,7 +93,7 @@ final class TestContainerd implements AutoCloseable {
             @Override
             public String podCidr() {
                 int third = NODES.indexOf(node) << 8;
-                return new Cidr(podRange.first().plus(third), 24).toString();
+                return Ipv4Cidr.subnet(podRange.first().plus(third), 24).toString();
             }
 
             @Override

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 
 class CidrClaimsTest {
 
-    private static final List<Cidr> CANDIDATES =
+    private static final List<Ipv4Cidr> CANDIDATES =
             ranges("10.244.0.0/16", "10.245.0.0/16", "10.246.0.0/16");
 
     @TempDir Path directory;
 
-    private static List<Cidr> ranges(String... texts) {
-        return Stream.of(texts).map(Cidr::parse).toList();
+    private static List<Ipv4Cidr> ranges(String... texts) {
+        return Stream.of(texts).map(Ipv4Cidr::parseSubnet).toList();
     }
 
-    private static @Nullable Cidr free(String... taken) {
+    private static @Nullable Ipv4Cidr free(String... taken) {
         return CidrClaims.firstFree(CANDIDATES, ranges(taken));
     }
 

@@ -98,9 +98,9 @@ public final class CommandAuthorizer {
     /** Revoking or reusing a lease requires write access to all of its keys. */
     private void checkLeaseKeys(long lease) {
         if (lease != 0) {
-            state.attachments()
+            MvccState.attachmentsOf(lease)
                     .visit(
-                            MvccState.attachmentsOf(lease),
+                            state.attachments(),
                             key -> {
                                 permissionChecker.checkWrite(key, NO_RANGE_END);
                                 return true;

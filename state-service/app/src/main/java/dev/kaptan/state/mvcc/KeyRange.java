@@ -1,14 +1,19 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.Predicate;
 
 /**
  * Keys from {@code start} (inclusive) to {@code end} (exclusive; null: no end), compared as
  * unsigned bytes.
  */
 public record KeyRange(byte[] start, byte @Nullable [] end) {
+    static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
 
     /**
      * Creates a range from etcd's {@code key} and {@code range_end}. An empty end selects the
@@ -58,6 +63,15 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
 
     public boolean isEmpty() {
         return end != null && Arrays.compareUnsigned(start, end) >= 0;
+    }
+
+    int count(OrderStatisticTree<byte[], ?> tree) {
+        return tree.count(start, end);
+    }
+
+    /** Visits the values in this range in key order until the visitor returns false. */
+    <V> void visit(OrderStatisticTree<byte[], V> tree, Predicate<V> visitor) {
+        tree.visit(start, end, visitor);
     }
 
     @Override

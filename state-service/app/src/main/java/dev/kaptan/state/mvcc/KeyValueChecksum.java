@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -11,10 +13,11 @@ final class KeyValueChecksum {
 
     private KeyValueChecksum() {}
 
-    static int of(OrderStatisticTree<KeyValue> keys) {
+    static int of(OrderStatisticTree<byte[], KeyValue> keys) {
         var hash = new KeyValueChecksum();
         keys.visit(
-                new KeyRange(new byte[0], null),
+                new byte[0],
+                null,
                 entry -> {
                     hash.add(entry);
                     return true;

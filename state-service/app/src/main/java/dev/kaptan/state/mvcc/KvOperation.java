@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.util.List;
 
 /** A read or write of keys, or a transaction of such operations. Transactions can be nested. */
@@ -102,7 +104,7 @@ public sealed interface KvOperation {
                     && failure.stream().allMatch(KvOperation::hasSmallResponse);
         }
 
-        boolean conditionsMatch(OrderStatisticTree<KeyValue> keys) {
+        boolean conditionsMatch(OrderStatisticTree<byte[], KeyValue> keys) {
             return comparisons.stream().allMatch(each -> each.matches(keys));
         }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
 import dev.kaptan.state.auth.AuthState;
 
 import java.nio.ByteBuffer;
@@ -15,16 +16,16 @@ import java.nio.ByteBuffer;
  */
 record MvccState(
         Revision head,
-        OrderStatisticTree<Lease> leases,
-        OrderStatisticTree<byte[]> attachments,
+        OrderStatisticTree<byte[], Lease> leases,
+        OrderStatisticTree<byte[], byte[]> attachments,
         AuthState auth,
         Alarms alarms) {
 
     /** Creates a state without users or alarms. */
     MvccState(
             Revision head,
-            OrderStatisticTree<Lease> leases,
-            OrderStatisticTree<byte[]> attachments) {
+            OrderStatisticTree<byte[], Lease> leases,
+            OrderStatisticTree<byte[], byte[]> attachments) {
         this(head, leases, attachments, AuthState.DISABLED, Alarms.NONE);
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -28,11 +30,16 @@ public final class MvccStore {
      * "never compacted".
      */
     public MvccStore() {
-        this(new RevisionHistory(new Revision(0, OrderStatisticTree.empty(), List.of())), 0);
-        history.append(new Revision(1, OrderStatisticTree.empty(), List.of()));
+        this(
+                new RevisionHistory(
+                        new Revision(0, OrderStatisticTree.empty(KeyRange.ORDER), List.of())),
+                0);
+        history.append(new Revision(1, OrderStatisticTree.empty(KeyRange.ORDER), List.of()));
         state =
                 new MvccState(
-                        history.at(1), OrderStatisticTree.empty(), OrderStatisticTree.empty());
+                        history.at(1),
+                        OrderStatisticTree.empty(KeyRange.ORDER),
+                        OrderStatisticTree.empty(KeyRange.ORDER));
     }
 
     private MvccStore(RevisionHistory history, long live) {
@@ -40,8 +47,8 @@ public final class MvccStore {
         this.state =
                 new MvccState(
                         history.at(history.last()),
-                        OrderStatisticTree.empty(),
-                        OrderStatisticTree.empty());
+                        OrderStatisticTree.empty(KeyRange.ORDER),
+                        OrderStatisticTree.empty(KeyRange.ORDER));
         this.size = new HeapSize(live, history.heapBytes());
     }
 
@@ -53,8 +60,10 @@ public final class MvccStore {
      */
     public static MvccStore startingAt(
             long revision, List<KeyValue> keys, List<KeyChange> changes) {
-        var tree = OrderStatisticTree.ofSorted(keys.stream().map(KeyValue::key).toList(), keys);
-        var attachments = OrderStatisticTree.<byte[]>empty();
+        var tree =
+                OrderStatisticTree.ofSorted(
+                        KeyRange.ORDER, keys.stream().map(KeyValue::key).toList(), keys);
+        var attachments = OrderStatisticTree.<byte[], byte[]>empty(KeyRange.ORDER);
         long live = 0;
         for (var entry : keys) {
             live += entry.heapBytes();
@@ -67,7 +76,7 @@ public final class MvccStore {
         var base = new Revision(revision, tree, events);
         return restored(
                 new RevisionHistory(base),
-                new MvccState(base, OrderStatisticTree.empty(), attachments),
+                new MvccState(base, OrderStatisticTree.empty(KeyRange.ORDER), attachments),
                 live);
     }
 

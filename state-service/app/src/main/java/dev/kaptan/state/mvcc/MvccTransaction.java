@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -12,9 +14,9 @@ final class MvccTransaction {
     private final RevisionSource revisionSource;
     private final long revision;
     private final List<KeyEvent> events = new ArrayList<>(1);
-    private OrderStatisticTree<KeyValue> keys;
-    private OrderStatisticTree<MvccState.Lease> leases;
-    private OrderStatisticTree<byte[]> attachments;
+    private OrderStatisticTree<byte[], KeyValue> keys;
+    private OrderStatisticTree<byte[], MvccState.Lease> leases;
+    private OrderStatisticTree<byte[], byte[]> attachments;
 
     MvccTransaction(MvccState base, RevisionSource revisionSource) {
         this.base = base;
@@ -70,7 +72,7 @@ final class MvccTransaction {
     CommandResult revoke(StoreCommand.LeaseRevoke revoke) {
         requireLease(revoke.id());
         var attached = new ArrayList<byte[]>();
-        attachments.visit(MvccState.attachmentsOf(revoke.id()), attached::add);
+        MvccState.attachmentsOf(revoke.id()).visit(attachments, attached::add);
         attached.forEach(this::deleteKey);
         leases = leases.remove(MvccState.leaseKey(revoke.id()));
         return new CommandResult.LeaseRevoked();
@@ -133,7 +135,7 @@ final class MvccTransaction {
 
     private CommandResult.Delete delete(KvOperation.Delete delete) {
         var deleted = new ArrayList<KeyValue>();
-        keys.visit(delete.range(), deleted::add);
+        delete.range().visit(keys, deleted::add);
         deleted.forEach(entry -> deleteKey(entry.key()));
         return new CommandResult.Delete(deleted.size(), delete.previous() ? deleted : List.of());
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,8 +13,9 @@ final class RangeReader {
 
     private RangeReader() {}
 
-    static CommandResult.Range read(OrderStatisticTree<KeyValue> keys, KvOperation.Range range) {
-        long count = keys.count(range.range());
+    static CommandResult.Range read(
+            OrderStatisticTree<byte[], KeyValue> keys, KvOperation.Range range) {
+        long count = range.range().count(keys);
         if (range.countOnly()) {
             return new CommandResult.Range(List.of(), count, false);
         }
@@ -35,16 +38,17 @@ final class RangeReader {
     }
 
     private static List<KeyValue> collect(
-            OrderStatisticTree<KeyValue> keys, KvOperation.Range range, long atMost) {
+            OrderStatisticTree<byte[], KeyValue> keys, KvOperation.Range range, long atMost) {
         var found = new ArrayList<KeyValue>();
-        keys.visit(
-                range.range(),
-                entry -> {
-                    if (range.bounds().matches(entry)) {
-                        found.add(entry);
-                    }
-                    return found.size() < atMost;
-                });
+        range.range()
+                .visit(
+                        keys,
+                        entry -> {
+                            if (range.bounds().matches(entry)) {
+                                found.add(entry);
+                            }
+                            return found.size() < atMost;
+                        });
         return found;
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
 import dev.kaptan.state.auth.AuthException;
 import dev.kaptan.state.auth.AuthState;
 import dev.kaptan.state.auth.Caller;
@@ -79,7 +80,7 @@ public final class ReadView {
 
     public List<byte[]> keysOfLease(long id) {
         var keys = new ArrayList<byte[]>();
-        state.attachments().visit(MvccState.attachmentsOf(id), keys::add);
+        MvccState.attachmentsOf(id).visit(state.attachments(), keys::add);
         return keys;
     }
 
@@ -95,7 +96,7 @@ public final class ReadView {
         return state.head().keys().size();
     }
 
-    OrderStatisticTree<KeyValue> keysAt(long revision) {
+    OrderStatisticTree<byte[], KeyValue> keysAt(long revision) {
         if (revision <= 0 || revision == revision()) {
             return state.head().keys();
         }

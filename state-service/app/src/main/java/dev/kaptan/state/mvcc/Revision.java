@@ -1,9 +1,11 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.util.List;
 
 /** One store revision: the events of a write and all keys after it. */
-record Revision(long number, OrderStatisticTree<KeyValue> keys, List<KeyEvent> events) {
+record Revision(long number, OrderStatisticTree<byte[], KeyValue> keys, List<KeyEvent> events) {
 
     /** Returns this revision without the previous values in its events. */
     Revision withoutPrevious() {

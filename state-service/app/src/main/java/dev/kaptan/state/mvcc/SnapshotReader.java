@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +40,7 @@ public final class SnapshotReader {
         var administration = first ? null : readBytes();
         verifyChecksum();
         var head = history.at(history.last());
-        var attachments = OrderStatisticTree.<byte[]>empty();
+        var attachments = OrderStatisticTree.<byte[], byte[]>empty(KeyRange.ORDER);
         long live = 0;
         for (var entry : head.keys().values()) {
             live += entry.heapBytes();
@@ -74,8 +76,9 @@ public final class SnapshotReader {
             keys.add(entry.key());
             entries.add(entry);
         }
-        var tree = OrderStatisticTree.ofSorted(keys, entries);
-        return new Revision(number, tree, readEvents(number, OrderStatisticTree.empty()));
+        var tree = OrderStatisticTree.ofSorted(KeyRange.ORDER, keys, entries);
+        return new Revision(
+                number, tree, readEvents(number, OrderStatisticTree.empty(KeyRange.ORDER)));
     }
 
     private Revision readRevision(Revision before) throws IOException {
@@ -92,7 +95,7 @@ public final class SnapshotReader {
         return new Revision(number, keys, events);
     }
 
-    private List<KeyEvent> readEvents(long number, OrderStatisticTree<KeyValue> before)
+    private List<KeyEvent> readEvents(long number, OrderStatisticTree<byte[], KeyValue> before)
             throws IOException {
         var events = new ArrayList<KeyEvent>(1);
         for (int left = in.readInt(); left > 0; left--) {
@@ -115,8 +118,8 @@ public final class SnapshotReader {
         return new KeyValue(key, value, createRevision, modRevision, version, in.readLong());
     }
 
-    private OrderStatisticTree<MvccState.Lease> readLeases() throws IOException {
-        var leases = OrderStatisticTree.<MvccState.Lease>empty();
+    private OrderStatisticTree<byte[], MvccState.Lease> readLeases() throws IOException {
+        var leases = OrderStatisticTree.<byte[], MvccState.Lease>empty(KeyRange.ORDER);
         for (int left = in.readInt(); left > 0; left--) {
             long id = in.readLong();
             leases = leases.put(MvccState.leaseKey(id), new MvccState.Lease(id, in.readLong()));

@@ -1,5 +1,7 @@
 package dev.kaptan.state.mvcc;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import java.util.Arrays;
 
 /**
@@ -37,13 +39,13 @@ public record TxnComparison(KeyRange range, Relation relation, Operand operand) 
         record Value(byte[] value) implements Operand {}
     }
 
-    boolean matches(OrderStatisticTree<KeyValue> keys) {
-        if (keys.count(range) == 0) {
+    boolean matches(OrderStatisticTree<byte[], KeyValue> keys) {
+        if (range.count(keys) == 0) {
             // A value cannot express "missing", so the comparison fails, as in etcd.
             return !(operand instanceof Operand.Value) && matches(KeyValue.absent(range.start()));
         }
         boolean[] all = {true};
-        keys.visit(range, entry -> all[0] = matches(entry));
+        range.visit(keys, entry -> all[0] = matches(entry));
         return all[0];
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.benchmarks.scheduler;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
@@ -17,9 +19,7 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.model.PodSelector;
-import dev.kaptan.scheduler.model.Resources;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
-import dev.kaptan.scheduler.model.SelectorRequirement;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.quota;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.resource.PodResourceSum;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,23 +20,17 @@ public final class EffectivePodResources {
      * @param list {@code requests} or {@code limits}
      */
     public static ResourceAmounts of(ObjectNode pod, String list) {
-        ResourceAmounts sum = ResourceAmounts.NONE;
+        var sum =
+                new PodResourceSum<>(
+                        ResourceAmounts.NONE, ResourceAmounts::plus, ResourceAmounts::max);
         for (ObjectNode container : Json.objectsAt(pod, "spec", "containers")) {
-            sum = sum.plus(ofContainer(container, list));
+            sum.addContainer(ofContainer(container, list));
         }
-        ResourceAmounts sidecars = ResourceAmounts.NONE;
-        ResourceAmounts most = ResourceAmounts.NONE;
-        for (ObjectNode container : Json.objectsAt(pod, "spec", "initContainers")) {
-            ResourceAmounts own = ofContainer(container, list);
-            if (Json.text(container, "restartPolicy").equals("Always")) {
-                sidecars = sidecars.plus(own);
-                most = most.max(sidecars);
-            } else {
-                most = most.max(own.plus(sidecars));
-            }
+        for (ObjectNode init : Json.objectsAt(pod, "spec", "initContainers")) {
+            sum.addInitContainer(ofContainer(init, list), Json.text(init, "restartPolicy"));
         }
         ResourceAmounts whole = ResourceAmounts.of(Json.at(pod, "spec", "resources", list));
-        return sum.plus(sidecars).max(most).with(whole);
+        return sum.total().with(whole);
     }
 
     /**

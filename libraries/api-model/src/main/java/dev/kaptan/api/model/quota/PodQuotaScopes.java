@@ -1,7 +1,8 @@
 package dev.kaptan.api.model.quota;
 
-import dev.kaptan.api.model.builtin.pod.QosClass;
+import dev.kaptan.api.model.builtin.pod.PodQos;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.resource.QosClass;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,8 +41,8 @@ final class PodQuotaScopes {
         return switch (scope.name()) {
             case "Terminating" -> hasDeadline(pod);
             case "NotTerminating" -> !hasDeadline(pod);
-            case "BestEffort" -> QosClass.of(pod) == QosClass.BEST_EFFORT;
-            case "NotBestEffort" -> QosClass.of(pod) != QosClass.BEST_EFFORT;
+            case "BestEffort" -> PodQos.of(pod) == QosClass.BEST_EFFORT;
+            case "NotBestEffort" -> PodQos.of(pod) != QosClass.BEST_EFFORT;
             case "PriorityClass" -> scope.selects(priorityClass(pod));
             case "CrossNamespacePodAffinity" -> usesCrossNamespaceAffinity(pod);
             default -> false;

@@ -1,5 +1,9 @@
 package dev.kaptan.api.model.selector;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
+
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
@@ -20,14 +24,20 @@ public record LabelSelector(List<Requirement> requirements) {
 
     /** The operator of a label requirement. */
     public enum Operator {
-        EQUALS,
-        NOT_EQUALS,
-        IN,
-        NOT_IN,
-        EXISTS,
-        DOES_NOT_EXIST,
-        GREATER_THAN,
-        LESS_THAN
+        EQUALS(SelectorRequirement.Operator.IN),
+        NOT_EQUALS(SelectorRequirement.Operator.NOT_IN),
+        IN(SelectorRequirement.Operator.IN),
+        NOT_IN(SelectorRequirement.Operator.NOT_IN),
+        EXISTS(SelectorRequirement.Operator.EXISTS),
+        DOES_NOT_EXIST(SelectorRequirement.Operator.DOES_NOT_EXIST),
+        GREATER_THAN(SelectorRequirement.Operator.GT),
+        LESS_THAN(SelectorRequirement.Operator.LT);
+
+        private final SelectorRequirement.Operator semantics;
+
+        Operator(SelectorRequirement.Operator semantics) {
+            this.semantics = semantics;
+        }
     }
 
     public record Requirement(String key, Operator operator, List<String> values) {
@@ -38,28 +48,7 @@ public record LabelSelector(List<Requirement> requirements) {
         /** Returns whether the labels satisfy the requirement. A missing node means no labels. */
         boolean matches(JsonNode labels) {
             JsonNode label = labels.path(key);
-            boolean present = label.isString();
-            String value = label.asString("");
-            return switch (operator) {
-                case EQUALS, IN -> present && values.contains(value);
-                case NOT_EQUALS, NOT_IN -> !present || !values.contains(value);
-                case EXISTS -> present;
-                case DOES_NOT_EXIST -> !present;
-                case GREATER_THAN -> present && compare(value) > 0;
-                case LESS_THAN -> present && compare(value) < 0;
-            };
-        }
-
-        /**
-         * Compares as integers. Returns 0, which satisfies neither operator, if either value is not
-         * an integer.
-         */
-        private int compare(String value) {
-            try {
-                return Long.compare(Long.parseLong(value), Long.parseLong(values.getFirst()));
-            } catch (NumberFormatException e) {
-                return 0;
-            }
+            return operator.semantics.matches(label.isString() ? label.asString() : null, values);
         }
 
         /** Returns the syntax that {@link LabelSelector#parse} accepts. */
@@ -162,6 +151,13 @@ public record LabelSelector(List<Requirement> requirements) {
             }
         }
         return true;
+    }
+
+    public boolean matches(@Nullable Map<String, String> labels) {
+        return requirements.stream()
+                .allMatch(each ->
+                        each.operator.semantics.matches(
+                                labels == null ? null : labels.get(each.key), each.values));
     }
 
     /** Returns the string form, as used in the {@code status.selector} of a Scale. */

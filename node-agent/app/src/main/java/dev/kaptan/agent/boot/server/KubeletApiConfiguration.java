@@ -14,8 +14,8 @@ import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.DelegatedAuthorizer;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.address.Cidr;
 import dev.kaptan.service.http.SecondaryAddressListener;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -72,7 +72,7 @@ public class KubeletApiConfiguration {
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> bridgeListener(
             AgentProperties properties) {
         return factory -> {
-            var bridge = Cidr.parse(properties.clusterCidr()).gateway().toString();
+            var bridge = Ipv4Cidr.parseSubnet(properties.clusterCidr()).gateway().toString();
             if (address(properties).isLoopbackAddress() && properties.address().equals(bridge)) {
                 factory.addServerCustomizers(server ->
                         SecondaryAddressListener.add(

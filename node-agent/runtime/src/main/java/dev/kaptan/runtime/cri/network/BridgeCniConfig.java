@@ -3,7 +3,7 @@ package dev.kaptan.runtime.cri.network;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 /** Generates the bridge's CNI network configuration list (CNI specification 1.0, section 1). */
 final class BridgeCniConfig {
@@ -16,7 +16,7 @@ final class BridgeCniConfig {
      * Masquerading is left to the host, because the plugin would call iptables a dozen times per
      * sandbox. A Pod that calls itself through a Service needs hairpin mode.
      */
-    static String text(String node, CniSettings.Bridge settings, Cidr podCidr) {
+    static String text(String node, CniSettings.Bridge settings, Ipv4Cidr podCidr) {
         return """
         {
           "cniVersion": "0.4.0",

@@ -5,7 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -63,7 +63,7 @@ public final class BridgeDevice {
      *
      * @return false if a bridge of that name exists or it cannot be created
      */
-    static boolean create(String name, Cidr range) {
+    static boolean create(String name, Ipv4Cidr range) {
         return withInterface(
                 name,
                 (request, kernel) ->

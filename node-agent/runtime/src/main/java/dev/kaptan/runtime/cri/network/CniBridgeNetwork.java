@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ public final class CniBridgeNetwork implements CniNetwork {
     private final String node;
     private final CniSettings.Bridge settings;
     private final BridgeIptablesRules rules;
-    private final AtomicReference<@Nullable Cidr> range = new AtomicReference<>();
+    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
 
     public CniBridgeNetwork(String node, CniSettings.Bridge settings) {
         this.node = node;
@@ -35,7 +35,7 @@ public final class CniBridgeNetwork implements CniNetwork {
     }
 
     @Override
-    public void setPodCidr(Cidr podCidr) {
+    public void setPodCidr(Ipv4Cidr podCidr) {
         if (!settings.clusterCidr().contains(podCidr)) {
             throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of bridge %s"
@@ -65,7 +65,7 @@ public final class CniBridgeNetwork implements CniNetwork {
      * Writes in place, because containerd does not notice a file that is renamed into the
      * directory.
      */
-    private void configure(Cidr podCidr) {
+    private void configure(Ipv4Cidr podCidr) {
         Path file = settings.configDirectory().resolve("10-kaptan.conflist");
         String text = BridgeCniConfig.text(node, settings, podCidr);
         try {
@@ -92,7 +92,7 @@ public final class CniBridgeNetwork implements CniNetwork {
 
     @Override
     public boolean isCurrent(String address) {
-        Cidr now = range.get();
+        Ipv4Cidr now = range.get();
         return now != null && now.contains(Ipv4.parse(address));
     }
 

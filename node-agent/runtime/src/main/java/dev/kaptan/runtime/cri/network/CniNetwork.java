@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.address.Cidr;
 
 /** The network that assigns addresses to sandboxes without host networking. */
 public interface CniNetwork {
 
     /** Sets the node's Pod CIDR; throws if it does not fit this network. */
-    void setPodCidr(Cidr podCidr);
+    void setPodCidr(Ipv4Cidr podCidr);
 
     /** Prepares everything that the sandbox needs, or throws. */
     void prepare(SandboxSpec spec);

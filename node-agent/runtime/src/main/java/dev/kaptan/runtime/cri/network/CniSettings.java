@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.nio.file.Path;
 
@@ -24,13 +24,13 @@ public sealed interface CniSettings {
             Path configDirectory,
             Path addressDirectory,
             String bridge,
-            Cidr clusterCidr,
+            Ipv4Cidr clusterCidr,
             Path iptables)
             implements CniSettings {
 
         /** Creates settings that use the host's iptables. */
         public Bridge(
-                Path configDirectory, Path addressDirectory, String bridge, Cidr clusterCidr) {
+                Path configDirectory, Path addressDirectory, String bridge, Ipv4Cidr clusterCidr) {
             this(configDirectory, addressDirectory, bridge, clusterCidr, Path.of("iptables"));
         }
 

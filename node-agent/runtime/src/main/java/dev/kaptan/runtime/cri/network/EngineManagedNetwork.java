@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.cri.network;
 
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.SandboxSpec;
-import dev.kaptan.runtime.address.Cidr;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -12,19 +12,19 @@ import java.util.function.Consumer;
  */
 public final class EngineManagedNetwork implements CniNetwork {
 
-    private final Consumer<Cidr> updateEngine;
+    private final Consumer<Ipv4Cidr> updateEngine;
     private final AtomicReference<Object> lastSent = new AtomicReference<>(new Object());
 
     /**
      * @param updateEngine passes the Pod CIDR to the engine, which may use it in a configuration
      *     template
      */
-    public EngineManagedNetwork(Consumer<Cidr> updateEngine) {
+    public EngineManagedNetwork(Consumer<Ipv4Cidr> updateEngine) {
         this.updateEngine = updateEngine;
     }
 
     @Override
-    public void setPodCidr(Cidr podCidr) {
+    public void setPodCidr(Ipv4Cidr podCidr) {
         if (!podCidr.equals(lastSent.get())) {
             updateEngine.accept(podCidr);
             lastSent.set(podCidr);

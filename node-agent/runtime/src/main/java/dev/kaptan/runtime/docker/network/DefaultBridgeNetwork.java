@@ -3,9 +3,9 @@ package dev.kaptan.runtime.docker.network;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     private static final String NAME = "bridge";
 
     private final DockerClient engine;
-    private final AtomicReference<@Nullable Cidr> range = new AtomicReference<>();
+    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
     private final AtomicBoolean checked = new AtomicBoolean();
 
     public DefaultBridgeNetwork(DockerClient engine) {
@@ -30,7 +30,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void setPodCidr(Cidr podCidr) {
+    public void setPodCidr(Ipv4Cidr podCidr) {
         if (!podCidr.equals(range.getAndSet(podCidr))) {
             checked.set(false);
         }
@@ -38,7 +38,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
 
     @Override
     public NetworkAssignment reserve() {
-        Cidr podCidr = range.get();
+        Ipv4Cidr podCidr = range.get();
         if (podCidr == null) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.NETWORK, "the node has no pod CIDR yet");
@@ -50,7 +50,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
         return new NetworkAssignment(NAME, null);
     }
 
-    private void check(Cidr podCidr) {
+    private void check(Ipv4Cidr podCidr) {
         Network bridge = engine.inspectNetworkCmd().withNetworkId(NAME).exec();
         String subnet = DockerBridgeProvisioner.subnet(bridge);
         if (!podCidr.toString().equals(subnet)) {

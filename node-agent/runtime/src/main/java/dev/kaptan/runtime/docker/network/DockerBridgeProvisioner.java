@@ -5,8 +5,8 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
 
+import dev.kaptan.helpers.net.Ipv4;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.address.Ipv4;
 import dev.kaptan.runtime.http.DockerErrors;
 
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 /** The Docker network of sandboxes without host networking. */
 public interface DockerPodNetwork {
 
     /** Sets the node's Pod CIDR; throws if it does not fit this network. */
-    void setPodCidr(Cidr podCidr);
+    void setPodCidr(Ipv4Cidr podCidr);
 
     /** Reserves an assignment for a new sandbox, creating the network if necessary. */
     NetworkAssignment reserve();

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.runtime.address.Ipv4;
+import dev.kaptan.helpers.net.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 

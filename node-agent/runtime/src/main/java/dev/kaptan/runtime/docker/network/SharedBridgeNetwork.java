@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.docker.network;
 
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.AddressPool;
-import dev.kaptan.runtime.address.Cidr;
-import dev.kaptan.runtime.address.Ipv4;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private final NetworkSettings.SharedNetwork settings;
     private final DockerBridgeProvisioner setup;
     private final Supplier<Set<Ipv4>> taken;
-    private final AtomicReference<@Nullable Cidr> range = new AtomicReference<>();
+    private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
 
@@ -40,7 +40,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void setPodCidr(Cidr podCidr) {
+    public void setPodCidr(Ipv4Cidr podCidr) {
         if (!settings.clusterCidr().contains(podCidr)) {
             throw networkFailure(
                     "the node's range %s is not a part of %s, the subnet of network %s"
@@ -54,7 +54,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
 
     @Override
     public NetworkAssignment reserve() {
-        Cidr podCidr = range.get();
+        Ipv4Cidr podCidr = range.get();
         if (podCidr == null) {
             throw networkFailure("the node has no pod CIDR yet");
         }
@@ -67,7 +67,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return new NetworkAssignment(settings.name(), address);
     }
 
-    private Ipv4 allocate(Cidr podCidr) {
+    private Ipv4 allocate(Ipv4Cidr podCidr) {
         Ipv4 address = tryAllocate(podCidr);
         if (address == null) {
             refresh();
@@ -79,7 +79,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return address;
     }
 
-    private @Nullable Ipv4 tryAllocate(Cidr podCidr) {
+    private @Nullable Ipv4 tryAllocate(Ipv4Cidr podCidr) {
         while (true) {
             AddressPool now = loaded(podCidr);
             Ipv4 address = now.next();
@@ -89,7 +89,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         }
     }
 
-    private AddressPool loaded(Cidr podCidr) {
+    private AddressPool loaded(Ipv4Cidr podCidr) {
         AddressPool now = pool.get();
         if (now != null) {
             return now;

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.NeedsRoot;
 
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,7 @@ class BridgeDeviceTest {
 
     @Test
     void aBridgeHasTheFirstAddressOfItsRangeAndKeepsItsHardwareAddress() throws Exception {
-        assertThat(BridgeDevice.create(name, Cidr.parse("198.19.64.0/18"))).isTrue();
+        assertThat(BridgeDevice.create(name, Ipv4Cidr.parseSubnet("198.19.64.0/18"))).isTrue();
         var bridge = NetworkInterface.getByName(name);
         assertThat(bridge.isUp()).isTrue();
         assertThat(bridge.supportsMulticast()).isTrue();
@@ -35,7 +35,7 @@ class BridgeDeviceTest {
         // NET_ADDR_SET in include/uapi/linux/netdevice.h: set explicitly, not inherited from a port
         assertThat(Files.readString(Path.of("/sys/class/net", name, "addr_assign_type")).strip())
                 .isEqualTo("3");
-        assertThat(BridgeDevice.create(name, Cidr.parse("198.19.64.0/18")))
+        assertThat(BridgeDevice.create(name, Ipv4Cidr.parseSubnet("198.19.64.0/18")))
                 .as("it is there")
                 .isFalse();
         assertThat(BridgeDevice.remove(name)).isTrue();

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.runtime.address.Cidr;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +44,7 @@ class BridgeIptablesRulesTest {
                                 directory,
                                 directory,
                                 "br0",
-                                Cidr.parse("10.244.0.0/16"),
+                                Ipv4Cidr.parseSubnet("10.244.0.0/16"),
                                 iptables));
         rules.ensurePeriodically();
         Files.writeString(iptables, COMMAND);

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.extension.aggregation.ApiServiceEndpointResolver.Re
 import dev.kaptan.api.engine.extension.aggregation.ExtensionDiscoveryCheck.DiscoveryResult;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
 import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.helpers.time.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,6 @@ final class ApiServiceMonitor implements AutoCloseable {
 
     private static final Duration MIN_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofSeconds(30);
-    private static final int MAX_DOUBLINGS = 5;
 
     /** The last observed state; {@code server} is null while no server is reachable. */
     private record AvailabilityState(
@@ -127,8 +127,9 @@ final class ApiServiceMonitor implements AutoCloseable {
      * Returns the delay before the next check if no endpoint changes. It grows with each failure.
      */
     private Duration nextCheckDelay() {
-        Duration longer = MIN_DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS));
-        return failures == 0 || longer.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : longer;
+        return failures == 0
+                ? MAX_DELAY
+                : Backoff.exponential(MIN_DELAY, MAX_DELAY).after(failures);
     }
 
     private static CrdCondition condition(boolean available, String reason, String message) {

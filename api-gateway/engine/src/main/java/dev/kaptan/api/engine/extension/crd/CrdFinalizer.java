@@ -14,6 +14,7 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.builtin.extension.CrdStrategy;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
@@ -93,8 +94,7 @@ final class CrdFinalizer implements AutoCloseable {
             Duration pause = INITIAL_BACKOFF;
             while (!tryFinalize(crd)) {
                 Thread.sleep(pause);
-                pause = pause.multipliedBy(2);
-                pause = pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
+                pause = Backoff.doubled(pause, MAX_BACKOFF);
             }
         } catch (InterruptedException closed) {
             LOG.debug("the cleanup of {} is interrupted", crd.name());

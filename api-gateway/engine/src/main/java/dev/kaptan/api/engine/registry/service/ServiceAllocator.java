@@ -10,10 +10,10 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.write.Allocator;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +119,7 @@ public final class ServiceAllocator implements Allocator {
         }
         if (ip.isEmpty()) {
             ip = freeAddress(pendingAllocations);
-        } else if (!IpLiterals.isValid(ip)) {
+        } else if (!IpAddress.isValid(ip)) {
             return; // validation reports this
         } else if (pendingAllocations.old.addresses().isEmpty()) {
             requireAddress(ip, pendingAllocations, request);

@@ -1,25 +1,18 @@
 package dev.kaptan.api.engine.registry.service;
 
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.util.List;
-import java.util.regex.Pattern;
 
-/**
- * An IPv4 Service range. Its first and last addresses are never assigned.
- *
- * @param base the network address as a number
- * @param prefixLength the number of network bits, for example 16
- */
-public record ServiceIpRange(long base, int prefixLength) {
-
-    private static final Pattern IPV4 =
-            Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
+/** An IPv4 Service range. Its first and last addresses are never assigned. */
+public record ServiceIpRange(Ipv4Cidr cidr) {
 
     public ServiceIpRange {
-        if (prefixLength < 2 || prefixLength > 30) {
+        if (cidr.prefix() < 2 || cidr.prefix() > 30) {
             throw new IllegalArgumentException(
-                    "a range must have a prefix length from 2 to 30, not " + prefixLength);
+                    "a range must have a prefix length from 2 to 30, not " + cidr.prefix());
         }
     }
 
@@ -31,7 +24,7 @@ public record ServiceIpRange(long base, int prefixLength) {
      */
     public static ServiceIpRange parse(String cidr) {
         var found = ofIpv4(cidr);
-        if (found.isEmpty() || found.getFirst().prefixLength() < 12) {
+        if (found.isEmpty() || found.getFirst().cidr.prefix() < 12) {
             throw new IllegalArgumentException(
                     "the service range must look like 10.96.0.0/16, with a prefix length from 12 to"
                             + " 30, not \""
@@ -43,38 +36,16 @@ public record ServiceIpRange(long base, int prefixLength) {
 
     /** Parses the range of a ServiceCIDR; returns none if it is IPv6 or has no usable address. */
     static List<ServiceIpRange> ofIpv4(String cidr) {
-        int slash = cidr.indexOf('/');
-        Long address = slash < 0 ? null : number(cidr.substring(0, slash));
-        if (address == null || !cidr.substring(slash + 1).matches("\\d{1,2}")) {
+        try {
+            return List.of(new ServiceIpRange(Ipv4Cidr.parse(cidr)));
+        } catch (IllegalArgumentException unusable) {
             return List.of();
         }
-        int length = Integer.parseInt(cidr.substring(slash + 1));
-        if (length < 2 || length > 30) {
-            return List.of();
-        }
-        long mask = (0xFFFFFFFFL << (32 - length)) & 0xFFFFFFFFL;
-        return List.of(new ServiceIpRange(address & mask, length));
-    }
-
-    private static @Nullable Long number(String ip) {
-        var matcher = IPV4.matcher(ip);
-        if (!matcher.matches()) {
-            return null;
-        }
-        long number = 0;
-        for (int group = 1; group <= 4; group++) {
-            int octet = Integer.parseInt(matcher.group(group));
-            if (octet > 255) {
-                return null;
-            }
-            number = number << 8 | octet;
-        }
-        return number;
     }
 
     /** Returns the number of assignable addresses. */
     public int size() {
-        return (1 << (32 - prefixLength)) - 2;
+        return cidr.size() - 2;
     }
 
     /**
@@ -87,19 +58,21 @@ public record ServiceIpRange(long base, int prefixLength) {
             throw new IllegalArgumentException(
                     "place " + index + " is outside of a range of " + size());
         }
-        long ip = base + 1 + index;
-        return "%d.%d.%d.%d".formatted(ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255);
+        return cidr.first().plus(1 + index).toString();
     }
 
     public boolean contains(String ip) {
-        Long number = number(ip);
-        return number != null && number > base && number <= base + size();
+        if (!IpAddress.isIpv4(ip)) {
+            return false;
+        }
+        var address = Ipv4.parse(ip);
+        return cidr.contains(address)
+                && !address.equals(cidr.first())
+                && !address.equals(cidr.last());
     }
 
     @Override
     public String toString() {
-        long ip = base;
-        return "%d.%d.%d.%d/%d"
-                .formatted(ip >> 24 & 255, ip >> 16 & 255, ip >> 8 & 255, ip & 255, prefixLength);
+        return cidr.toString();
     }
 }

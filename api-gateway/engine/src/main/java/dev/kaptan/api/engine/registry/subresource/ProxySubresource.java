@@ -7,9 +7,9 @@ import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
-import dev.kaptan.api.model.builtin.service.IpLiterals;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,7 @@ public final class ProxySubresource {
     /** Returns the IP address if it may be proxied to. */
     static String requireAllowedIp(String address) {
         try {
-            var ip = IpLiterals.parse(address);
+            var ip = IpAddress.parse(address).toInetAddress();
             if (!ip.isLoopbackAddress()
                     && !ip.isLinkLocalAddress()
                     && !ip.isMulticastAddress()

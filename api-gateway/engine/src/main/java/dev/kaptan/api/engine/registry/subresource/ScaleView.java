@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.registry.write.AdmissionView;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
+import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -35,11 +36,27 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
         scale.putObject("spec").set("replicas", count(object, paths.specReplicas()));
         ObjectNode status = scale.putObject("status");
         status.set("replicas", count(object, paths.statusReplicas()));
-        String selector = LabelSelectorFormatter.of(FieldPaths.at(object, paths.selector()));
+        String selector = format(FieldPaths.at(object, paths.selector()));
         if (!selector.isEmpty()) {
             status.put("selector", selector);
         }
         return scale;
+    }
+
+    /**
+     * Formats a LabelSelector object or a map of labels. Custom resources store the string form.
+     */
+    private static String format(JsonNode selector) {
+        if (!selector.isObject()) {
+            return selector.asString("");
+        }
+        boolean structured = selector.has("matchLabels") || selector.has("matchExpressions");
+        try {
+            return (structured ? LabelSelector.of(selector) : LabelSelector.ofLabels(selector))
+                    .toString();
+        } catch (IllegalArgumentException unknownOperator) {
+            return "";
+        }
     }
 
     private static JsonNode count(ObjectNode object, String path) {

@@ -1,12 +1,14 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** The immutable state of a resource at one revision. */
-public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> objects) {
+public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObject> objects) {
 
     /**
      * One page of a list.
@@ -58,6 +60,6 @@ public record CacheSnapshot(long revision, PersistentSortedMap<CachedObject> obj
     }
 
     private long remaining(ObjectSelection selection, @Nullable String next) {
-        return next == null ? 0 : objects.rank(selection.end()) - objects.rank(next);
+        return next == null ? 0 : objects.count(next, selection.end());
     }
 }

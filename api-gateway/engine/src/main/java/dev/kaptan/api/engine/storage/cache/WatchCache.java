@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.collection.OrderStatisticTree;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ public final class WatchCache implements AutoCloseable {
     private final Condition advanced = lock.newCondition();
     private final IndexedWatchers indexedWatchers;
     private final EventMemoryBudget.ResourceShare memory;
-    private PersistentSortedMap<CachedObject> objects = PersistentSortedMap.empty();
+    private OrderStatisticTree<String, CachedObject> objects =
+            OrderStatisticTree.empty(String::compareTo);
     private long revision;
 
     /**
@@ -60,7 +62,8 @@ public final class WatchCache implements AutoCloseable {
 
     private boolean closed;
     private WatchEventHistory window =
-            new WatchEventHistory(new CacheSnapshot(0, PersistentSortedMap.empty()));
+            new WatchEventHistory(
+                    new CacheSnapshot(0, OrderStatisticTree.empty(String::compareTo)));
 
     private WatchCache(
             KeyValueStore store,
@@ -343,10 +346,11 @@ public final class WatchCache implements AutoCloseable {
         /** Ends all watches, because the intervening events are unknown. Their clients relist. */
         @Override
         public void replace(long listed, List<Entry> entries) {
-            PersistentSortedMap<CachedObject> fresh = PersistentSortedMap.empty();
+            OrderStatisticTree<String, CachedObject> fresh =
+                    OrderStatisticTree.empty(String::compareTo);
             for (Entry entry : entries) {
                 CachedObject object = decoder.decode(entry);
-                fresh = object == null ? fresh : fresh.with(object.key(), object);
+                fresh = object == null ? fresh : fresh.put(object.key(), object);
             }
             lock.lock();
             try {
@@ -394,8 +398,8 @@ public final class WatchCache implements AutoCloseable {
             }
             objects =
                     current == null
-                            ? objects.without(change.key())
-                            : objects.with(change.key(), current);
+                            ? objects.remove(change.key())
+                            : objects.put(change.key(), current);
             var event = new CacheEvent(eventRevision, previous, current, memory);
             indexedWatchers.offer(event);
             window.add(event, objects, System.nanoTime());

@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.storage.cache;
 
+import dev.kaptan.helpers.collection.OrderStatisticTree;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
@@ -20,7 +22,7 @@ final class WatchEventHistory {
     static final long FRESH_SECONDS = 75;
 
     private record HistoryEntry(
-            CacheEvent event, PersistentSortedMap<CachedObject> after, long nanoTime) {
+            CacheEvent event, OrderStatisticTree<String, CachedObject> after, long nanoTime) {
         CacheSnapshot state() {
             return new CacheSnapshot(event.revision(), after);
         }
@@ -48,7 +50,7 @@ final class WatchEventHistory {
     }
 
     /** Adds an event and takes over the caller's reference to it. */
-    void add(CacheEvent event, PersistentSortedMap<CachedObject> after, long nanoTime) {
+    void add(CacheEvent event, OrderStatisticTree<String, CachedObject> after, long nanoTime) {
         entries.addLast(new HistoryEntry(event, after, nanoTime));
         bytes += event.bytes();
         long stale = nanoTime - FRESH_SECONDS * 1_000_000_000L;

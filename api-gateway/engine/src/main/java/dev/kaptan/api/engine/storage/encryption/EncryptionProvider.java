@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.storage.encryption;
 import static dev.kaptan.api.engine.storage.encryption.EncryptionConfigParser.require;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cel.library.GoDurations;
+import dev.kaptan.helpers.time.GoDuration;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -69,7 +69,7 @@ record EncryptionProvider(List<EncryptionKey> keys) {
                 field + "endpoint: must be a socket such as unix:///run/kms.sock");
         Duration maxWait;
         try {
-            maxWait = GoDurations.parse(timeout.isEmpty() ? "3s" : timeout);
+            maxWait = GoDuration.parse(timeout.isEmpty() ? "3s" : timeout);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(field + "timeout: must be such as 3s", e);
         }

@@ -1,12 +1,13 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.builtin.service.Cidr;
+import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,10 +70,13 @@ public final class NodeStrategy implements KindStrategy {
                         : List.of(first);
         var bits = new HashSet<Integer>();
         for (int i = 0; i < ranges.size(); i++) {
-            Cidr range = Cidr.parse(ranges.get(i));
+            IpPrefix range = IpPrefix.parseLenient(ranges.get(i));
             if (range == null) {
-                errors.invalid("spec.podCIDRs[" + i + "]", ranges.get(i), Cidr.INVALID_MESSAGE);
-            } else if (!bits.add(range.bits())) {
+                errors.invalid(
+                        "spec.podCIDRs[" + i + "]",
+                        ranges.get(i),
+                        IpValidation.INVALID_CIDR_MESSAGE);
+            } else if (!bits.add(range.address().bits())) {
                 errors.invalidValue(
                         "spec.podCIDRs",
                         all,

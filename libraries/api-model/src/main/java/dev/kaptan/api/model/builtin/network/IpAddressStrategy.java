@@ -1,11 +1,12 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.IpLiterals;
+import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +23,7 @@ public final class IpAddressStrategy implements KindStrategy {
 
     @Override
     public List<String> validateName(String name) {
-        return IpLiterals.isValid(name) ? List.of() : List.of(IpLiterals.INVALID_MESSAGE);
+        return IpAddress.isValid(name) ? List.of() : List.of(IpValidation.INVALID_MESSAGE);
     }
 
     @Override

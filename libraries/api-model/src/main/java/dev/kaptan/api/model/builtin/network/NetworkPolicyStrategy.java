@@ -1,12 +1,13 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.Cidr;
+import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -105,20 +106,22 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
 
     private static void validateIpBlock(JsonNode block, String path, FieldErrors errors) {
         String text = block.path("cidr").asString("");
-        Cidr range = Cidr.parse(text);
+        IpPrefix range = IpPrefix.parseLenient(text);
         if (text.isEmpty()) {
             errors.required(path + ".cidr");
         } else if (range == null) {
-            errors.invalid(path + ".cidr", text, Cidr.INVALID_MESSAGE);
+            errors.invalid(path + ".cidr", text, IpValidation.INVALID_CIDR_MESSAGE);
         }
         for (int i = 0; range != null && i < block.path("except").size(); i++) {
             String exception = block.path("except").get(i).asString("");
-            Cidr hole = Cidr.parse(exception);
+            IpPrefix hole = IpPrefix.parseLenient(exception);
             if (hole == null || !range.strictlyContains(hole)) {
                 errors.invalid(
                         path + ".except[" + i + "]",
                         exception,
-                        hole == null ? Cidr.INVALID_MESSAGE : "must be a strict subset of `cidr`");
+                        hole == null
+                                ? IpValidation.INVALID_CIDR_MESSAGE
+                                : "must be a strict subset of `cidr`");
             }
         }
     }

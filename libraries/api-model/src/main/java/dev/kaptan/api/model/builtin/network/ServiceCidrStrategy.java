@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.Cidr;
-import dev.kaptan.api.model.builtin.service.IpLiterals;
+import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,23 +49,13 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
     }
 
     private static String cidrError(String cidr) {
-        int slash = cidr.indexOf('/');
-        String address = slash < 0 ? "" : cidr.substring(0, slash);
-        String length = cidr.substring(slash + 1);
-        if (!IpLiterals.isValid(address) || !length.matches("0|[1-9][0-9]{0,2}")) {
-            return Cidr.INVALID_MESSAGE;
+        IpPrefix range = IpPrefix.parseOrNull(cidr);
+        if (range == null) {
+            return IpValidation.INVALID_CIDR_MESSAGE;
         }
-        byte[] bytes = IpLiterals.parse(address).getAddress();
-        int prefix = Integer.parseInt(length);
-        if (prefix > bytes.length * Byte.SIZE) {
-            return Cidr.INVALID_MESSAGE;
-        }
-        for (int bit = prefix; bit < bytes.length * Byte.SIZE; bit++) {
-            if ((bytes[bit / Byte.SIZE] >> 7 - bit % Byte.SIZE & 1) != 0) {
-                return "must not have bits set beyond the prefix length";
-            }
-        }
-        return "";
+        return range.equals(range.masked())
+                ? ""
+                : "must not have bits set beyond the prefix length";
     }
 
     /** A ServiceCIDR may become dual-stack, but its existing CIDRs are immutable. */

@@ -1,10 +1,11 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.builtin.service.IpLiterals;
+import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.DomainNameValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -84,8 +85,8 @@ final class PodDnsValidation {
     }
 
     private static void validateAddress(String address, String path, FieldErrors errors) {
-        if (!IpLiterals.isValid(address)) {
-            errors.invalid(path, address, IpLiterals.INVALID_MESSAGE);
+        if (!IpAddress.isValid(address)) {
+            errors.invalid(path, address, IpValidation.INVALID_MESSAGE);
         }
     }
 }

@@ -60,7 +60,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
         if (!nodeCanResize(old)) {
             errors.forbidden("spec", "Pod running on node without support for resize");
         }
-        if (QosClass.of(pod) != QosClass.of(old)) {
+        if (PodQos.of(pod) != PodQos.of(old)) {
             errors.invalid(
                     "spec",
                     Json.text(old, "status", "qosClass"),

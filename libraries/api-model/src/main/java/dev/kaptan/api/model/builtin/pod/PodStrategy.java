@@ -26,7 +26,7 @@ public final class PodStrategy implements KindStrategy {
     public void prepareForCreate(ObjectNode pod) {
         StrategySteps.initGeneration(pod);
         ObjectNode status = pod.putObject("status");
-        status.put("phase", "Pending").put("qosClass", QosClass.of(pod).text());
+        status.put("phase", "Pending").put("qosClass", PodQos.of(pod).apiName());
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
             status.putArray("conditions")
                     .addObject()

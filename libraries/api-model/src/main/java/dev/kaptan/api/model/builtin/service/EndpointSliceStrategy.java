@@ -6,6 +6,7 @@ import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,8 +88,8 @@ public final class EndpointSliceStrategy implements KindStrategy {
             String address = addresses.get(i).asString("");
             boolean fits =
                     switch (type) {
-                        case "IPv4" -> IpLiterals.isIpv4(address);
-                        case "IPv6" -> IpLiterals.isIpv6(address);
+                        case "IPv4" -> IpAddress.isIpv4(address);
+                        case "IPv6" -> IpAddress.isIpv6(address);
                         default -> NameValidation.dnsSubdomain(address).isEmpty();
                     };
             if (!fits) {
@@ -106,9 +107,9 @@ public final class EndpointSliceStrategy implements KindStrategy {
             JsonNode addresses, String path, FieldErrors errors) {
         for (int i = 0; i < addresses.size(); i++) {
             String address = addresses.get(i).asString("");
-            if (IpLiterals.isValid(address)) {
+            if (IpAddress.isValid(address)) {
                 errors.invalid(
-                        path + "[" + i + "]", address, IpLiterals.specialAddressErrors(address));
+                        path + "[" + i + "]", address, IpValidation.specialAddressErrors(address));
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,10 +45,10 @@ public final class EndpointsStrategy implements KindStrategy {
             for (int i = 0; i < addresses.size(); i++) {
                 String ip = addresses.get(i).path("ip").asString("");
                 String place = path + "." + list + "[" + i + "].ip";
-                if (!IpLiterals.isValid(ip)) {
-                    errors.invalid(place, ip, IpLiterals.INVALID_MESSAGE);
+                if (!IpAddress.isValid(ip)) {
+                    errors.invalid(place, ip, IpValidation.INVALID_MESSAGE);
                 } else if (!apiServerEndpoints) {
-                    errors.invalid(place, ip, IpLiterals.specialAddressErrors(ip));
+                    errors.invalid(place, ip, IpValidation.specialAddressErrors(ip));
                 }
             }
         }

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,8 +53,8 @@ final class ServiceLoadBalancerStatus {
 
     private static void validate(ObjectNode ingress, String path, FieldErrors errors) {
         String ip = Json.text(ingress, "ip");
-        if (!ip.isEmpty() && !IpLiterals.isValid(ip)) {
-            errors.invalid(path + ".ip", ip, IpLiterals.INVALID_MESSAGE);
+        if (!ip.isEmpty() && !IpAddress.isValid(ip)) {
+            errors.invalid(path + ".ip", ip, IpValidation.INVALID_MESSAGE);
         }
         String mode = Json.text(ingress, "ipMode");
         if (!mode.isEmpty() && ip.isEmpty()) {
@@ -64,7 +65,7 @@ final class ServiceLoadBalancerStatus {
         String host = Json.text(ingress, "hostname");
         if (!host.isEmpty()) {
             errors.invalid(path + ".hostname", host, NameValidation.dnsSubdomain(host));
-            if (IpLiterals.isValid(host)) {
+            if (IpAddress.isValid(host)) {
                 errors.invalid(path + ".hostname", host, "must be a DNS name, not an IP address");
             }
         }

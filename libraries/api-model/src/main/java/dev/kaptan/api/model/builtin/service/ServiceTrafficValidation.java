@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import tools.jackson.databind.JsonNode;
 
@@ -70,8 +71,8 @@ final class ServiceTrafficValidation {
         }
         for (int i = 0; i < ranges.size(); i++) {
             String range = ranges.get(i).asString("");
-            if (Cidr.parse(range.strip()) == null) {
-                errors.invalid(RANGES + "[" + i + "]", range, Cidr.INVALID_MESSAGE);
+            if (IpPrefix.parseLenient(range.strip()) == null) {
+                errors.invalid(RANGES + "[" + i + "]", range, IpValidation.INVALID_CIDR_MESSAGE);
             }
         }
         if (spec.has("loadBalancerClass")) {

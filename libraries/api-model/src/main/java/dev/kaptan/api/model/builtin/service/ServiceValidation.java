@@ -5,6 +5,7 @@ import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -119,8 +120,8 @@ final class ServiceValidation {
     private static void validateAddresses(JsonNode spec, FieldErrors errors) {
         String first = spec.path("clusterIPs").path(0).asString("");
         String address = spec.path("clusterIP").asString(first);
-        if (!address.isEmpty() && !address.equals("None") && !IpLiterals.isValid(address)) {
-            errors.invalid("spec.clusterIPs[0]", address, IpLiterals.INVALID_MESSAGE);
+        if (!address.isEmpty() && !address.equals("None") && !IpAddress.isValid(address)) {
+            errors.invalid("spec.clusterIPs[0]", address, IpValidation.INVALID_MESSAGE);
         }
         if (!first.isEmpty() && !first.equals(address)) {
             errors.invalidValue(
@@ -131,11 +132,11 @@ final class ServiceValidation {
         JsonNode external = spec.path("externalIPs");
         for (int i = 0; i < external.size(); i++) {
             String ip = external.get(i).asString("");
-            if (!IpLiterals.isValid(ip)) {
-                errors.invalid("spec.externalIPs[" + i + "]", ip, IpLiterals.INVALID_MESSAGE);
+            if (!IpAddress.isValid(ip)) {
+                errors.invalid("spec.externalIPs[" + i + "]", ip, IpValidation.INVALID_MESSAGE);
             } else {
                 errors.invalid(
-                        "spec.externalIPs[" + i + "]", ip, IpLiterals.specialAddressErrors(ip));
+                        "spec.externalIPs[" + i + "]", ip, IpValidation.specialAddressErrors(ip));
             }
         }
     }

@@ -4,12 +4,14 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.cron.CronSchedule;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** The strategy for CronJobs, after upstream's registry/batch/cronjob. */
@@ -74,9 +76,10 @@ public final class CronJobStrategy extends SpecStatusStrategy {
             errors.required("spec.schedule");
             return;
         }
-        String error = CronScheduleValidation.validate(schedule);
-        if (!error.isEmpty()) {
-            errors.invalid("spec.schedule", schedule, error);
+        try {
+            CronSchedule.parse(schedule, ZoneOffset.UTC);
+        } catch (IllegalArgumentException e) {
+            errors.invalid("spec.schedule", schedule, String.valueOf(e.getMessage()));
         }
         if (schedule.contains("TZ")) {
             errors.invalid(

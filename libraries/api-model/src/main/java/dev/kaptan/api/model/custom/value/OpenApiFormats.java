@@ -3,6 +3,8 @@ package dev.kaptan.api.model.custom.value;
 import com.google.re2j.Pattern;
 
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.helpers.net.IpPrefix;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -29,7 +31,7 @@ public final class OpenApiFormats {
             Map.ofEntries(
                     Map.entry("bsonobjectid", pattern("^[0-9a-fA-F]{24}$")),
                     Map.entry("byte", OpenApiFormats::isBase64),
-                    Map.entry("cidr", IpFormats::isCidr),
+                    Map.entry("cidr", text -> IpPrefix.parseOrNull(text) != null),
                     Map.entry("creditcard", CheckDigitFormats::isCreditCard),
                     Map.entry("date", OpenApiFormats::isDate),
                     Map.entry("datetime", OpenApiFormats::isDateTime),
@@ -37,8 +39,8 @@ public final class OpenApiFormats {
                     Map.entry("email", UriFormats::isEmail),
                     Map.entry("hexcolor", pattern("^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$")),
                     Map.entry("hostname", UriFormats::isHostname),
-                    Map.entry("ipv4", text -> IpFormats.isAddress(text) && text.contains(".")),
-                    Map.entry("ipv6", text -> IpFormats.isAddress(text) && text.contains(":")),
+                    Map.entry("ipv4", text -> IpAddress.isValid(text) && text.contains(".")),
+                    Map.entry("ipv6", IpAddress::isIpv6),
                     Map.entry(
                             "isbn",
                             text ->

@@ -1,0 +1,46 @@
+package dev.kaptan.client.resource;
+
+import dev.kaptan.helpers.resource.QosClass;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Computes the QoS class of a Pod. */
+public final class PodQos {
+    private record TypedRequirements(@Nullable ResourceRequirements resources)
+            implements QosClass.Requirements {
+        @Override
+        public BigDecimal request(String resource) {
+            return amount(resources == null ? null : resources.getRequests(), resource);
+        }
+
+        @Override
+        public BigDecimal limit(String resource) {
+            return amount(resources == null ? null : resources.getLimits(), resource);
+        }
+
+        private static BigDecimal amount(@Nullable Map<String, Quantity> list, String resource) {
+            var quantity = list == null ? null : list.get(resource);
+            return quantity == null ? BigDecimal.ZERO : quantity.getNumericalAmount();
+        }
+    }
+
+    private PodQos() {}
+
+    public static QosClass of(Pod pod) {
+        var spec = pod.getSpec();
+        return QosClass.of(
+                spec.getResources() == null ? null : new TypedRequirements(spec.getResources()),
+                Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream())
+                        .<QosClass.Requirements>map(
+                                each -> new TypedRequirements(each.getResources()))
+                        .toList());
+    }
+}

@@ -1,0 +1,100 @@
+package dev.kaptan.client.resource;
+
+import dev.kaptan.helpers.resource.PodResourceSum;
+import dev.kaptan.helpers.resource.Resources;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Computes a Pod's effective requests (KEP-753): the larger of its containers plus sidecars and of
+ * each init container plus the sidecars started before it, plus the runtime overhead.
+ */
+public final class PodRequests {
+
+    private static final long ASSUMED_CPU_MILLIS = 100;
+    private static final long ASSUMED_MEMORY_BYTES = 200L << 20;
+
+    private PodRequests() {}
+
+    public static Resources of(Pod pod) {
+        return effective(pod.getSpec());
+    }
+
+    public static Resources effective(PodSpec spec) {
+        return total(spec, PodRequests::ofContainer);
+    }
+
+    /** Like {@link #effective}, but with default requests for containers that declare none. */
+    public static Resources nonZero(PodSpec spec) {
+        return total(spec, PodRequests::nonZeroOfContainer);
+    }
+
+    private static Resources total(PodSpec spec, Function<Container, Resources> need) {
+        var sum = new PodResourceSum<>(Resources.NONE, Resources::plus, Resources::max);
+        for (Container init : spec.getInitContainers()) {
+            sum.addInitContainer(need.apply(init), init.getRestartPolicy());
+        }
+        spec.getContainers().forEach(container -> sum.addContainer(need.apply(container)));
+        Resources larger = withPodLevel(sum.total(), spec);
+        return larger.plus(ResourceLists.resources(spec.getOverhead()));
+    }
+
+    /** Pod-level requests override the sum of the container requests (KEP-2837). */
+    private static Resources withPodLevel(Resources summed, PodSpec spec) {
+        if (spec.getResources() == null) {
+            return summed;
+        }
+        Map<String, Quantity> stated =
+                requestsOrLimits(
+                        spec.getResources().getRequests(), spec.getResources().getLimits());
+        Resources podLevel = ResourceLists.resources(stated);
+        return new Resources(
+                stated.containsKey("cpu") ? podLevel.cpuMillis() : summed.cpuMillis(),
+                stated.containsKey("memory") ? podLevel.memoryBytes() : summed.memoryBytes(),
+                summed.ephemeralBytes(),
+                summed.extended());
+    }
+
+    /** A container without a request defaults to its limit. */
+    public static Resources ofContainer(Container container) {
+        return ResourceLists.resources(declaredBy(container));
+    }
+
+    private static Resources nonZeroOfContainer(Container container) {
+        Map<String, Quantity> stated = declaredBy(container);
+        Resources requested = ResourceLists.resources(stated);
+        return new Resources(
+                stated.containsKey("cpu") ? requested.cpuMillis() : ASSUMED_CPU_MILLIS,
+                stated.containsKey("memory") ? requested.memoryBytes() : ASSUMED_MEMORY_BYTES,
+                requested.ephemeralBytes(),
+                requested.extended());
+    }
+
+    private static Map<String, Quantity> declaredBy(Container container) {
+        var resources = container.getResources();
+        return resources == null
+                ? Map.of()
+                : requestsOrLimits(resources.getRequests(), resources.getLimits());
+    }
+
+    private static Map<String, Quantity> requestsOrLimits(
+            @Nullable Map<String, Quantity> requests, @Nullable Map<String, Quantity> limits) {
+        var stated = new HashMap<String, Quantity>();
+        if (limits != null) {
+            stated.putAll(limits);
+        }
+        if (requests != null) {
+            stated.putAll(requests);
+        }
+        return stated;
+    }
+}

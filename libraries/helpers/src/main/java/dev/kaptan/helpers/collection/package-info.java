@@ -1,0 +1,5 @@
+/** Immutable collections. */
+@NullMarked
+package dev.kaptan.helpers.collection;
+
+import org.jspecify.annotations.NullMarked;

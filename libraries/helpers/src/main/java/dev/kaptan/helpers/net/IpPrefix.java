@@ -1,0 +1,81 @@
+package dev.kaptan.helpers.net;
+
+import dev.kaptan.helpers.GoStrings;
+
+import org.jspecify.annotations.Nullable;
+
+/** An IP address with a prefix length, such as {@code 10.0.0.5/8}. */
+public record IpPrefix(IpAddress address, int prefix) {
+
+    /**
+     * Parses CIDR notation.
+     *
+     * @throws IllegalArgumentException with Go's message if the text is invalid
+     */
+    public static IpPrefix parse(String text) {
+        int slash = text.lastIndexOf('/');
+        if (slash < 0) {
+            throw parseError(text, "no '/'");
+        }
+        IpAddress address;
+        try {
+            address = IpAddress.parse(text.substring(0, slash));
+        } catch (IllegalArgumentException e) {
+            throw parseError(text, String.valueOf(e.getMessage()));
+        }
+        String bits = text.substring(slash + 1);
+        boolean number = bits.matches("0|[1-9][0-9]{0,8}");
+        if (!number) {
+            throw parseError(text, "bad bits after slash: " + GoStrings.quote(bits));
+        }
+        int prefix = Integer.parseInt(bits);
+        if (prefix > address.bits()) {
+            throw parseError(text, "prefix length out of range");
+        }
+        return new IpPrefix(address, prefix);
+    }
+
+    /** Like {@link #parse}, but returns null if the text is invalid. */
+    public static @Nullable IpPrefix parseOrNull(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException invalid) {
+            return null;
+        }
+    }
+
+    /**
+     * Like {@link #parseOrNull}, but ignores leading zeros in decimal numbers, as upstream does in
+     * older API fields.
+     */
+    public static @Nullable IpPrefix parseLenient(String text) {
+        var zeros = text.contains(":") ? "(/)0+(?=[0-9])" : "(^|[./])0+(?=[0-9])";
+        return parseOrNull(text.replaceAll(zeros, "$1"));
+    }
+
+    private static IllegalArgumentException parseError(String text, String detail) {
+        return new IllegalArgumentException(
+                "netip.ParsePrefix(" + GoStrings.quote(text) + "): " + detail);
+    }
+
+    public boolean contains(IpAddress other) {
+        return address.startsWith(other, prefix);
+    }
+
+    public boolean contains(IpPrefix other) {
+        return other.prefix >= prefix && contains(other.address);
+    }
+
+    public boolean strictlyContains(IpPrefix other) {
+        return other.prefix > prefix && contains(other.address);
+    }
+
+    public IpPrefix masked() {
+        return new IpPrefix(address.masked(prefix), prefix);
+    }
+
+    @Override
+    public String toString() {
+        return address + "/" + prefix;
+    }
+}

@@ -1,0 +1,5 @@
+/** Matches selector requirements against labels, and tolerations against taints. */
+@NullMarked
+package dev.kaptan.helpers.selector;
+
+import org.jspecify.annotations.NullMarked;
