@@ -77,6 +77,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Its code runs on every later grpc; the version of grpc itself is Spring Boot's. -->
     <protoc-gen-grpc-java.version>1.80.0</protoc-gen-grpc-java.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-text.version>1.14.0</commons-text.version>
     <picocli.version>4.7.7</picocli.version>
@@ -309,6 +310,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>

@@ -16,6 +16,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-helpers</artifactId>
     </dependency>
     <dependency>
@@ -27,14 +35,10 @@
       <groupId>com.github.docker-java</groupId>
       <artifactId>docker-java-core</artifactId>
       <exclusions>
-        <!-- TLS key files and directories as build contexts: neither is used here. -->
+        <!-- TLS key files are not used here. -->
         <exclusion>
           <groupId>org.bouncycastle</groupId>
           <artifactId>bcpkix-jdk18on</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.apache.commons</groupId>
-          <artifactId>commons-compress</artifactId>
         </exclusion>
         <exclusion>
           <groupId>com.google.errorprone</groupId>

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,7 @@ final class BackendConnection implements AutoCloseable {
     }
 
     /** Sends a request without a body and reads the response head. */
-    BackendResponse get(String target, Map<String, String> headers) throws IOException {
+    Http1Response get(String target, Map<String, String> headers) throws IOException {
         send("GET", target, headers.entrySet());
         return readResponse("GET", false);
     }
@@ -108,11 +108,11 @@ final class BackendConnection implements AutoCloseable {
      *
      * @param noTimeout whether to wait without a timeout
      */
-    BackendResponse readResponse(String method, boolean noTimeout) throws IOException {
+    Http1Response readResponse(String method, boolean noTimeout) throws IOException {
         if (noTimeout) {
             socket.setSoTimeout(0);
         }
-        var response = BackendResponse.read(method, in);
+        var response = Http1Response.read(method, in);
         socket.setSoTimeout(0);
         return response;
     }

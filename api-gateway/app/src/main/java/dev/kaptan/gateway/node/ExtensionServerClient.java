@@ -3,7 +3,7 @@ package dev.kaptan.gateway.node;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -34,7 +34,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
                         BackendConnection.open(
                                 tls.of(server), server.host(), server.port(), null, timeout);
                 var connectionDeadline = new ConnectionDeadline(connection, timeout)) {
-            BackendResponse response = connection.get(path, headers(server));
+            Http1Response response = connection.get(path, headers(server));
             byte[] body = response.body().readNBytes(MAX_RESPONSE_BYTES + 1);
             if (connectionDeadline.reached()) {
                 throw new SocketTimeoutException("context deadline exceeded");

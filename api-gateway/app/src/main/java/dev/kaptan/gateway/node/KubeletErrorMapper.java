@@ -4,7 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ final class KubeletErrorMapper {
 
     private KubeletErrorMapper() {}
 
-    static ApiException of(BackendResponse response) throws IOException {
+    static ApiException of(Http1Response response) throws IOException {
         var text =
                 new String(response.body().readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8)
                         .strip();

@@ -8,7 +8,7 @@ import dev.kaptan.gateway.http.LongRunningTracker;
 import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.gateway.http.WebSocketProtocols;
 import dev.kaptan.service.http.ClientDisconnectDetector;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -138,7 +138,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         }
     }
 
-    private static BackendResponse sendRequest(
+    private static Http1Response sendRequest(
             BackendConnection node, NodeStream stream, Map<String, String> headers) {
         try {
             return node.get(stream.pathAndQuery(), withHost(stream, headers));
@@ -166,7 +166,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         return ApiException.internalError(new IOException(text, cause));
     }
 
-    private static BackendResponse requireStatus(BackendResponse response, int expected)
+    private static Http1Response requireStatus(Http1Response response, int expected)
             throws IOException {
         if (response.code() == expected) {
             return response;

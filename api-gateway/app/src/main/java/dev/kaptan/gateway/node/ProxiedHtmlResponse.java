@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -25,7 +25,7 @@ final class ProxiedHtmlResponse {
     /**
      * Returns whether a response is a complete HTML page in an encoding that the proxy can decode.
      */
-    static boolean isRewritable(BackendResponse response) {
+    static boolean isRewritable(Http1Response response) {
         return response.code() != PARTIAL_CONTENT
                 && value(response, "Content-Type").split(";", 2)[0].strip().equals("text/html")
                 && READABLE.contains(value(response, "Content-Encoding"));
@@ -38,7 +38,7 @@ final class ProxiedHtmlResponse {
     }
 
     /** Sends the headers that are already set, then each chunk of the page as it arrives. */
-    static void copy(BackendResponse reply, ProxyUrlRewriter links, HttpServletResponse response)
+    static void copy(Http1Response reply, ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
         response.flushBuffer();
         var body = new PushbackInputStream(reply.body());
@@ -53,7 +53,7 @@ final class ProxiedHtmlResponse {
         }
     }
 
-    private static String value(BackendResponse response, String header) {
+    private static String value(Http1Response response, String header) {
         return Objects.requireNonNullElse(response.header(header), "").toLowerCase(Locale.ROOT);
     }
 }

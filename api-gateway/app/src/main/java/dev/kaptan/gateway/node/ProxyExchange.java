@@ -4,7 +4,8 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.LongRunningTracker;
 import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.service.http.ClientDisconnectDetector;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
+import dev.kaptan.service.proxy.HopByHopHeaders;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -57,7 +58,7 @@ record ProxyExchange(LongRunningTracker longRunning) {
         var running = longRunning.begin(RequestContext.of(request).info());
         try (var body = RequestBodyForwarder.start(request, node);
                 var disconnectDetector = ClientDisconnectDetector.of(request, node::close)) {
-            BackendResponse reply;
+            Http1Response reply;
             try {
                 reply = node.readResponse(request.getMethod(), true);
             } catch (IOException e) {
@@ -71,11 +72,11 @@ record ProxyExchange(LongRunningTracker longRunning) {
     }
 
     private static void write(
-            BackendResponse reply, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
+            Http1Response reply, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
         response.setStatus(reply.code());
         boolean page = links != null && ProxiedHtmlResponse.isRewritable(reply);
-        for (var header : reply.forwardedHeaders()) {
+        for (var header : HopByHopHeaders.without(reply.headers())) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
                 response.addHeader(name, links.rewrite(header.getValue()));
@@ -97,13 +98,13 @@ record ProxyExchange(LongRunningTracker longRunning) {
             HttpServletResponse response)
             throws IOException {
         var reply = node.readResponse(request.getMethod(), false);
-        if (reply.code() != BackendResponse.SWITCHING_PROTOCOLS) {
+        if (reply.code() != Http1Response.SWITCHING_PROTOCOLS) {
             try (node) {
                 write(reply, links, response);
             }
             return;
         }
-        reply.forwardedHeaders()
+        HopByHopHeaders.without(reply.headers())
                 .forEach(header -> response.setHeader(header.getKey(), header.getValue()));
         response.setHeader("Upgrade", reply.header("Upgrade"));
         ClientTunnel.start(request, response, node, node.in(), longRunning);

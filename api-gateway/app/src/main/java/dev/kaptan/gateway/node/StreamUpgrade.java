@@ -2,7 +2,7 @@ package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.WebSocketProtocols;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -73,7 +73,7 @@ record StreamUpgrade(
     }
 
     /** Copies the node's negotiated headers to the client's response. */
-    void copyResponseHeaders(BackendResponse node, HttpServletResponse client) {
+    void copyResponseHeaders(Http1Response node, HttpServletResponse client) {
         for (var name : responseHeaderNames) {
             var value = node.header(name);
             if (value != null) {

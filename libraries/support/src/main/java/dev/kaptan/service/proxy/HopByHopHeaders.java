@@ -3,6 +3,7 @@ package dev.kaptan.service.proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,6 +40,18 @@ public record HopByHopHeaders(List<String> named) {
                         .flatMap(value -> Arrays.stream(value.split(",")))
                         .map(name -> name.strip().toLowerCase(Locale.ROOT))
                         .toList());
+    }
+
+    /** Returns the headers that a proxy forwards. */
+    public static List<Map.Entry<String, String>> without(List<Map.Entry<String, String>> headers) {
+        var own =
+                of(
+                        headers.stream()
+                                .filter(header -> header.getKey().equalsIgnoreCase("Connection"))
+                                .map(Map.Entry::getValue));
+        return headers.stream()
+                .filter(header -> !own.contains(header.getKey().toLowerCase(Locale.ROOT)))
+                .toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.httpclient.Http1Response;
+import dev.kaptan.service.proxy.HopByHopHeaders;
 import dev.kaptan.service.proxy.TunnelConnection;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -67,7 +68,7 @@ final class UpgradeExchange implements TunnelConnection.Backend {
             socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
             in = new BufferedInputStream(socket.getInputStream());
             send();
-            relayResponse(BackendResponse.read(request.getMethod(), in));
+            relayResponse(Http1Response.read(request.getMethod(), in));
         } catch (IOException e) {
             end();
             if (!response.isCommitted()) {
@@ -96,12 +97,13 @@ final class UpgradeExchange implements TunnelConnection.Backend {
         out().write(head.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private void relayResponse(BackendResponse reply) throws IOException {
+    private void relayResponse(Http1Response reply) throws IOException {
         response.setStatus(reply.code());
         var headers = response.getHeaders();
-        reply.forwardedHeaders().forEach(header -> headers.add(header.getKey(), header.getValue()));
+        HopByHopHeaders.without(reply.headers())
+                .forEach(header -> headers.add(header.getKey(), header.getValue()));
         forward.responseHeaders().accept(headers);
-        if (reply.code() == BackendResponse.SWITCHING_PROTOCOLS) {
+        if (reply.code() == Http1Response.SWITCHING_PROTOCOLS) {
             headers.put(HttpHeader.CONNECTION, "Upgrade");
             headers.put(HttpHeader.UPGRADE, String.valueOf(reply.header("Upgrade")));
             socket.setSoTimeout(0);

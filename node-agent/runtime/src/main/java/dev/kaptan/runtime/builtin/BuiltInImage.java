@@ -2,11 +2,17 @@ package dev.kaptan.runtime.builtin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.kaptan.service.Sha256;
+
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -70,22 +76,26 @@ public enum BuiltInImage {
      * @param architecture the Go architecture name
      */
     public byte[] archive(String architecture) {
-        var files = new TarWriter();
-        programs.forEach(
-                program -> files.file(program.name(), 0755, program.executable(architecture)));
-        byte[] layer = files.end();
-        byte[] config = config(architecture, sha256(layer)).getBytes(UTF_8);
-        String configName = sha256(config) + ".json";
+        byte[] layer =
+                tar(
+                        0755,
+                        programs.stream()
+                                .map(program ->
+                                        Map.entry(program.name(), program.executable(architecture)))
+                                .toList());
+        byte[] config = config(architecture, Sha256.hex(layer)).getBytes(UTF_8);
+        String configName = Sha256.hex(config) + ".json";
         String manifest =
                 """
                 [{"Config":"%s","RepoTags":["%s"],"Layers":["layer.tar"]}]\
                 """
                         .formatted(configName, reference);
-        return new TarWriter()
-                .file(configName, 0644, config)
-                .file("layer.tar", 0644, layer)
-                .file("manifest.json", 0644, manifest.getBytes(UTF_8))
-                .end();
+        return tar(
+                0644,
+                List.of(
+                        Map.entry(configName, config),
+                        Map.entry("layer.tar", layer),
+                        Map.entry("manifest.json", manifest.getBytes(UTF_8))));
     }
 
     private String config(String architecture, String layerDigest) {
@@ -98,11 +108,21 @@ public enum BuiltInImage {
                 .formatted(architecture, programs.getFirst().name(), layerDigest);
     }
 
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
+    private static byte[] tar(int mode, List<Map.Entry<String, byte[]>> files) {
+        var bytes = new ByteArrayOutputStream();
+        try (var archive = new TarArchiveOutputStream(bytes)) {
+            for (var file : files) {
+                var entry = new TarArchiveEntry(file.getKey());
+                entry.setMode(mode);
+                entry.setModTime(0);
+                entry.setSize(file.getValue().length);
+                archive.putArchiveEntry(entry);
+                archive.write(file.getValue());
+                archive.closeArchiveEntry();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        return bytes.toByteArray();
     }
 }

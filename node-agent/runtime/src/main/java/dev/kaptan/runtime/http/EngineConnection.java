@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.http;
 
+import dev.kaptan.service.httpclient.Http1Response;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
@@ -45,23 +47,8 @@ final class EngineConnection implements AutoCloseable {
         out.write(request.toByteArray());
     }
 
-    ResponseHead receiveHead() throws IOException {
-        return ResponseHead.read(in);
-    }
-
-    /** Returns the response body; for an upgraded connection, everything that the engine sends. */
-    InputStream body(ResponseHead head) {
-        if (head.status() == 101) {
-            return in;
-        }
-        if (head.status() == 204 || head.status() == 304) {
-            return InputStream.nullInputStream();
-        }
-        if ("chunked".equalsIgnoreCase(head.header("Transfer-Encoding"))) {
-            return new ChunkedInputStream(in);
-        }
-        String length = head.header("Content-Length");
-        return length == null ? in : new ContentLengthInputStream(in, Long.parseLong(length));
+    Http1Response receive(String method) throws IOException {
+        return Http1Response.read(method, in);
     }
 
     /** Returns the output of an upgraded connection; closing it is a half-close. */

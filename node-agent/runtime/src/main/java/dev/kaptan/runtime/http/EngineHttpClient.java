@@ -3,6 +3,7 @@ package dev.kaptan.runtime.http;
 import com.github.dockerjava.transport.DockerHttpClient;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import org.jspecify.annotations.Nullable;
 
@@ -134,12 +135,12 @@ public final class EngineHttpClient implements DockerHttpClient {
             byte @Nullable [] body)
             throws IOException {
         connection.send(method, target, headers, body);
-        ResponseHead head = connection.receiveHead();
-        byte[] bytes = connection.body(head).readNBytes(MAX_RESPONSE_BYTES);
+        Http1Response response = connection.receive(method);
+        byte[] bytes = response.body().readNBytes(MAX_RESPONSE_BYTES);
         if (bytes.length == MAX_RESPONSE_BYTES) {
             throw new IOException("the engine's response to " + target + " is larger than 64 MiB");
         }
-        return new EngineResponse(head, bytes);
+        return new EngineResponse(response, bytes);
     }
 
     /** Opens a streaming response; only its headers have a deadline. */
@@ -185,7 +186,7 @@ public final class EngineHttpClient implements DockerHttpClient {
                     timeout,
                     () -> {
                         connection.send(method, path, headers, body);
-                        return opened(connection, connection.receiveHead());
+                        return opened(connection, connection.receive(method));
                     });
         } catch (IOException e) {
             connection.close();
@@ -205,13 +206,14 @@ public final class EngineHttpClient implements DockerHttpClient {
         }
     }
 
-    private static EngineStream opened(EngineConnection connection, ResponseHead head)
+    private static EngineStream opened(EngineConnection connection, Http1Response response)
             throws IOException {
-        if (head.status() >= 300) {
-            byte[] error = connection.body(head).readNBytes(MAX_ERROR_BYTES);
-            throw new EngineHttpException(head.status(), new String(error, StandardCharsets.UTF_8));
+        if (response.code() >= 300) {
+            byte[] error = response.body().readNBytes(MAX_ERROR_BYTES);
+            throw new EngineHttpException(
+                    response.code(), new String(error, StandardCharsets.UTF_8));
         }
-        return new EngineStream(connection, head);
+        return new EngineStream(connection, response);
     }
 
     private interface HttpOperation<T> {

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.http;
 
+import dev.kaptan.service.httpclient.Http1Response;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.InputStream;
@@ -9,17 +11,15 @@ import java.io.OutputStream;
 public final class EngineStream implements AutoCloseable {
 
     private final EngineConnection connection;
-    private final ResponseHead head;
-    private final InputStream in;
+    private final Http1Response response;
 
-    EngineStream(EngineConnection connection, ResponseHead head) {
+    EngineStream(EngineConnection connection, Http1Response response) {
         this.connection = connection;
-        this.head = head;
-        this.in = connection.body(head);
+        this.response = response;
     }
 
     public InputStream in() {
-        return in;
+        return response.body();
     }
 
     /**
@@ -31,7 +31,7 @@ public final class EngineStream implements AutoCloseable {
     }
 
     public @Nullable String header(String name) {
-        return head.header(name);
+        return response.header(name);
     }
 
     /** Wakes a blocked reader, which then fails. Idempotent. */

@@ -111,7 +111,7 @@ class EngineHttpClientTest {
                             out.write("SSH-2.0\n".getBytes(UTF_8));
                         })) {
             assertThat(engine).isNotNull();
-            assertUnavailable("did not respond with HTTP/1: SSH-2.0");
+            assertUnavailable("not an HTTP response: 'SSH-2.0");
         }
     }
 

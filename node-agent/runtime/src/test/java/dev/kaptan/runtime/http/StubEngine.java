@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.http;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,10 +28,16 @@ public final class StubEngine implements AutoCloseable {
     /** Reads the request line and headers. */
     public static String head(InputStream in) throws IOException {
         var head = new StringBuilder();
-        for (String line = ResponseHead.line(in); !line.isEmpty(); line = ResponseHead.line(in)) {
-            head.append(line).append('\n');
+        while (head.indexOf("\n\n") < 0) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException("the request ended within its headers");
+            }
+            if (next != '\r') {
+                head.append((char) next);
+            }
         }
-        return head.toString();
+        return head.substring(0, head.length() - 1);
     }
 
     private void serve(ConnectionHandler connectionHandler) {

@@ -81,6 +81,34 @@ class TarReaderTest {
         assertThat(entry.uid()).isEqualTo(7);
     }
 
+    @Test
+    void boundsTheHeadersOfAnEntry() throws IOException {
+        var many = new ByteArrayOutputStream();
+        var interleaved = new ByteArrayOutputStream();
+        for (int i = 0; i < 10_000; i++) {
+            add(many, 'L', "name");
+            add(interleaved, i % 2 == 0 ? 'g' : 'x', "8 uid=7\n");
+            add(interleaved, 'x', "8 uid=7\n");
+        }
+        assertThatThrownBy(() -> first(many)).hasMessageContaining("too many headers");
+        assertThatThrownBy(() -> first(interleaved)).hasMessageContaining("too many headers");
+        var large = new ByteArrayOutputStream();
+        add(large, 'x', "x".repeat((1 << 20) + 1));
+        assertThatThrownBy(() -> first(large)).hasMessageContaining("has 1048577 bytes");
+    }
+
+    @Test
+    void rejectsSparseFiles() {
+        var archive = new ByteArrayOutputStream();
+        add(archive, 'x', "22 GNU.sparse.major=1\n");
+        add(archive, '0', "");
+        assertThatThrownBy(() -> first(archive)).hasMessageContaining("sparse files");
+    }
+
+    private static TarEntry first(ByteArrayOutputStream archive) throws IOException {
+        return new TarReader(new ByteArrayInputStream(archive.toByteArray())).next();
+    }
+
     private static void add(ByteArrayOutputStream archive, char type, String content) {
         var header = ByteBuffer.allocate(512);
         header.put(0, ascii("own"));

@@ -3,6 +3,7 @@ package dev.kaptan.benchmarks.network;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kaptan.benchmarks.ClosedLoopLoad;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Closed-loop HTTP clients, each with one connection to the server. */
 final class HttpLoadClients implements AutoCloseable {
@@ -21,7 +21,6 @@ final class HttpLoadClients implements AutoCloseable {
             "GET /shop/items?page=2 HTTP/1.1\r\nHost: shop.example.com\r\nAccept: */*\r\n\r\n"
                     .getBytes(ISO_8859_1);
 
-    private static final String LENGTH = "content-length: ";
     private static final int ATTEMPTS = 100;
     private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -72,32 +71,11 @@ final class HttpLoadClients implements AutoCloseable {
 
     private void sendRequest(Connection connection) throws IOException {
         connection.socket().getOutputStream().write(REQUEST);
-        var status = line(connection.input());
-        if (!status.startsWith("HTTP/1.1 200 ")) {
-            throw new IOException(server.name() + " answers " + status);
+        var response = Http1Response.read("GET", connection.input());
+        if (response.code() != 200) {
+            throw new IOException(server.name() + " responds with " + response.code());
         }
-        int length = 0;
-        for (var header = line(connection.input());
-                !header.isEmpty();
-                header = line(connection.input())) {
-            if (header.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
-                length = Integer.parseInt(header.substring(LENGTH.length()));
-            }
-        }
-        connection.input().skipNBytes(length);
-    }
-
-    private static String line(InputStream input) throws IOException {
-        var line = new StringBuilder();
-        for (int next = input.read(); next != '\n'; next = input.read()) {
-            if (next < 0) {
-                throw new IOException("the server has closed the connection");
-            }
-            if (next != '\r') {
-                line.append((char) next);
-            }
-        }
-        return line.toString();
+        response.body().skip(Long.MAX_VALUE);
     }
 
     @Override

@@ -2,10 +2,12 @@ package dev.kaptan.benchmarks.servers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.service.httpclient.Http1Response;
+
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.util.Locale;
 
 /**
  * A single-threaded HTTP/1.1 connection (RFC 9112) that keeps only the start of each response. A
@@ -16,16 +18,10 @@ final class RawHttpConnection implements AutoCloseable {
 
     private static final int KEPT_BYTES = 512;
     private static final int BUFFER_BYTES = 32 * 1024;
-    private static final int CHUNKED = -1;
-    private static final String LENGTH = "content-length:";
 
     private final Socket socket;
     private final InputStream input;
     private final byte[] buffer = new byte[BUFFER_BYTES];
-    private final byte[] kept = new byte[KEPT_BYTES];
-    private int position;
-    private int limit;
-    private long bodyBytes;
 
     /** Is notified of each line of a streamed response. */
     @FunctionalInterface
@@ -45,7 +41,7 @@ final class RawHttpConnection implements AutoCloseable {
 
     RawHttpConnection(Socket socket) throws IOException {
         this.socket = socket;
-        this.input = socket.getInputStream();
+        this.input = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
     }
 
     /** Sends a GET and returns the size of the response body in bytes. */
@@ -60,39 +56,39 @@ final class RawHttpConnection implements AutoCloseable {
      */
     long send(String method, String path, String type, String body) throws IOException {
         write(method, path, type, body);
-        String status = line();
-        long length = headers();
-        bodyBytes = 0;
-        if (length == CHUNKED) {
-            for (long size = chunkSize(); size > 0; size = chunkSize()) {
-                skip(size);
-                line();
-            }
-            line();
-        } else {
-            skip(length);
+        var response = Http1Response.read(method, input);
+        if (response.code() / 100 != 2) {
+            var text = new String(response.body().readNBytes(KEPT_BYTES), UTF_8);
+            discard(response.body());
+            throw new HttpStatusException(
+                    method + " " + path + ": " + response.code() + " " + text);
         }
-        if (!status.startsWith("HTTP/1.1 2")) {
-            var text = new String(kept, 0, (int) Math.min(bodyBytes, KEPT_BYTES), UTF_8);
-            throw new HttpStatusException(method + " " + path + ": " + status + " " + text);
+        return discard(response.body());
+    }
+
+    private long discard(InputStream body) throws IOException {
+        long total = 0;
+        for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+            total += read;
         }
-        return bodyBytes;
+        return total;
     }
 
     /** Reads a watch until the listener returns false. The connection is unusable afterwards. */
     void watch(String path, LineListener lines) throws IOException {
         write("GET", path, "application/json", "");
-        String status = line();
-        if (headers() != CHUNKED || !status.startsWith("HTTP/1.1 200")) {
-            throw new HttpStatusException("GET " + path + ": " + status);
+        var response = Http1Response.read("GET", input);
+        if (response.code() != 200) {
+            throw new HttpStatusException("GET " + path + ": " + response.code());
         }
-        for (long size = chunkSize(); size > 0; size = chunkSize()) {
-            for (long i = 0; i < size; i++) {
-                if (next() == '\n' && !lines.onLine()) {
+        for (int read = response.body().read(buffer);
+                read >= 0;
+                read = response.body().read(buffer)) {
+            for (int i = 0; i < read; i++) {
+                if (buffer[i] == '\n' && !lines.onLine()) {
                     return;
                 }
             }
-            line();
         }
         throw new IOException("the server has ended the watch " + path);
     }
@@ -110,61 +106,6 @@ final class RawHttpConnection implements AutoCloseable {
                         + "\r\n\r\n"
                         + body;
         socket.getOutputStream().write(request.getBytes(UTF_8));
-    }
-
-    /** Returns the length of the body, or {@link #CHUNKED}. */
-    private long headers() throws IOException {
-        long length = CHUNKED;
-        for (String header = line(); !header.isEmpty(); header = line()) {
-            if (header.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
-                length = Long.parseLong(header.substring(LENGTH.length()).strip());
-            }
-        }
-        return length;
-    }
-
-    private long chunkSize() throws IOException {
-        return Long.parseLong(line(), 16);
-    }
-
-    private void skip(long count) throws IOException {
-        for (long left = count; left > 0; ) {
-            fill();
-            int taken = (int) Math.min(left, limit - position);
-            if (bodyBytes < KEPT_BYTES) {
-                int at = (int) bodyBytes;
-                System.arraycopy(buffer, position, kept, at, Math.min(taken, KEPT_BYTES - at));
-            }
-            position += taken;
-            bodyBytes += taken;
-            left -= taken;
-        }
-    }
-
-    private String line() throws IOException {
-        var line = new StringBuilder();
-        for (int next = next(); next != '\n'; next = next()) {
-            if (next != '\r') {
-                line.append((char) next);
-            }
-        }
-        return line.toString();
-    }
-
-    private int next() throws IOException {
-        fill();
-        return buffer[position++] & 0xff;
-    }
-
-    private void fill() throws IOException {
-        if (position == limit) {
-            int read = input.read(buffer);
-            if (read < 0) {
-                throw new IOException("the server has closed the connection");
-            }
-            position = 0;
-            limit = read;
-        }
     }
 
     @Override

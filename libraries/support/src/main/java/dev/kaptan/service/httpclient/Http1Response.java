@@ -1,4 +1,4 @@
-package dev.kaptan.service.proxy;
+package dev.kaptan.service.httpclient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -7,22 +7,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * A backend's response to a proxy (RFC 9112), with its body still unread.
+ * An HTTP/1.1 response (RFC 9112) whose body is still unread, for clients that own the connection:
+ * proxies, protocol upgrades and Unix sockets.
  *
  * @param headers all headers, in order
  */
-public record BackendResponse(int code, List<Map.Entry<String, String>> headers, InputStream body) {
+public record Http1Response(int code, List<Map.Entry<String, String>> headers, InputStream body) {
 
     /** Status 101: both sides switch to another protocol. */
     public static final int SWITCHING_PROTOCOLS = 101;
 
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.\\d (\\d{3})(?: |$)");
     private static final int MAX_HEAD_BYTES = 32 * 1024;
 
-    public BackendResponse {
+    public Http1Response {
         headers = List.copyOf(headers);
     }
 
@@ -32,7 +34,7 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
      *
      * @param method the request method, since responses to some methods have no body
      */
-    public static BackendResponse read(String method, InputStream in) throws IOException {
+    public static Http1Response read(String method, InputStream in) throws IOException {
         var response = readOne(method, in);
         while (response.code < 200 && response.code != SWITCHING_PROTOCOLS) {
             response = readOne(method, in);
@@ -40,7 +42,7 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
         return response;
     }
 
-    private static BackendResponse readOne(String method, InputStream in) throws IOException {
+    private static Http1Response readOne(String method, InputStream in) throws IOException {
         var head = new ResponseHeadReader(in);
         int code = code(head.line());
         var headers = new ArrayList<Map.Entry<String, String>>();
@@ -50,37 +52,34 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
                 headers.add(Map.entry(line.substring(0, colon), line.substring(colon + 1).strip()));
             }
         }
-        var response = new BackendResponse(code, headers, in);
-        return new BackendResponse(code, headers, response.body(method, in));
+        var response = new Http1Response(code, headers, in);
+        return new Http1Response(code, headers, response.body(method, in));
     }
 
     /** Returns the last value of a header; the name is case-insensitive. */
     public @Nullable String header(String name) {
-        return headers.reversed().stream()
-                .filter(header -> header.getKey().equalsIgnoreCase(name))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(null);
+        for (var header : headers.reversed()) {
+            if (header.getKey().equalsIgnoreCase(name)) {
+                return header.getValue();
+            }
+        }
+        return null;
     }
 
-    /** Returns the headers that a proxy forwards. */
-    public List<Map.Entry<String, String>> forwardedHeaders() {
-        var own =
-                HopByHopHeaders.of(
-                        headers.stream()
-                                .filter(header -> header.getKey().equalsIgnoreCase("Connection"))
-                                .map(Map.Entry::getValue));
-        return headers.stream()
-                .filter(header -> !own.contains(header.getKey().toLowerCase(Locale.ROOT)))
-                .toList();
+    static long parseLength(String text, int radix) {
+        long length = Long.parseLong(text, radix);
+        if (length < 0) {
+            throw new NumberFormatException("negative length " + text);
+        }
+        return length;
     }
 
     private static int code(String line) throws IOException {
-        var parts = line.split(" ", 3);
-        if (parts.length < 2 || !parts[0].startsWith("HTTP/1.") || !parts[1].matches("\\d{3}")) {
+        var status = STATUS_LINE.matcher(line);
+        if (!status.lookingAt()) {
             throw new IOException("not an HTTP response: '" + line + "'");
         }
-        return Integer.parseInt(parts[1]);
+        return Integer.parseInt(status.group(1));
     }
 
     private InputStream body(String method, InputStream in) throws IOException {
@@ -95,7 +94,9 @@ public record BackendResponse(int code, List<Map.Entry<String, String>> headers,
         }
         var length = header("Content-Length");
         try {
-            return length == null ? in : new FixedLengthBodyInputStream(in, Long.parseLong(length));
+            return length == null
+                    ? in
+                    : new FixedLengthBodyInputStream(in, parseLength(length, 10));
         } catch (NumberFormatException e) {
             throw new IOException("invalid Content-Length: '" + length + "'", e);
         }
