@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-client</artifactId>
     </dependency>

@@ -23,86 +23,71 @@ import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
 
 /** The entry point of {@code testing/benchmarks/run NAME --argument=value ...}. */
+@Command(
+        name = "testing/benchmarks/run",
+        scope = ScopeType.INHERIT,
+        showDefaultValues = true,
+        subcommands = {
+            DeploymentSchedulingBenchmark.class,
+            NamespaceListBenchmark.class,
+            ApiThroughputBenchmark.class,
+            ApiServerComparisonBenchmark.class,
+            IdleWatchBenchmark.class,
+            OpenApiInterferenceBenchmark.class,
+            ObjectMemoryBenchmark.class,
+            SecretEncryptionBenchmark.class,
+            AdmissionCostBenchmark.class,
+            AdmissionPolicyBenchmark.class,
+            OidcUserMemoryBenchmark.class,
+            IdleJobsBenchmark.class,
+            PodStartupBenchmark.class,
+            IdleProcessBenchmark.class,
+            StartupBenchmark.class,
+            EtcdBenchmark.class,
+            SchedulerLoopBenchmark.class,
+            JunitStartupBenchmark.class,
+            ServiceRulesBenchmark.class,
+            ServiceDnsBenchmark.class,
+            ServiceTrafficBenchmark.class,
+            IngressProxyBenchmark.class
+        })
 public final class Main {
-
-    private static final List<Benchmark> ALL =
-            List.of(
-                    new DeploymentSchedulingBenchmark(),
-                    new NamespaceListBenchmark(),
-                    new ApiThroughputBenchmark(),
-                    new ApiServerComparisonBenchmark(),
-                    new IdleWatchBenchmark(),
-                    new OpenApiInterferenceBenchmark(),
-                    new ObjectMemoryBenchmark(),
-                    new SecretEncryptionBenchmark(),
-                    new AdmissionCostBenchmark(),
-                    new AdmissionPolicyBenchmark(),
-                    new OidcUserMemoryBenchmark(),
-                    new IdleJobsBenchmark(),
-                    new PodStartupBenchmark(),
-                    new IdleProcessBenchmark(),
-                    new StartupBenchmark(),
-                    new EtcdBenchmark(),
-                    new SchedulerLoopBenchmark(),
-                    new JunitStartupBenchmark(),
-                    new ServiceRulesBenchmark(),
-                    new ServiceDnsBenchmark(),
-                    new ServiceTrafficBenchmark(),
-                    new IngressProxyBenchmark());
-
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(run(List.of(args)));
+        System.exit(commandLine().execute(args));
     }
 
-    private static int run(List<String> args) {
-        @Nullable Benchmark chosen = args.isEmpty() ? null : find(args.getFirst());
-        if (chosen == null) {
-            System.err.println(usage());
-            return 2;
+    static CommandLine commandLine() {
+        return new CommandLine(new Main()).setExecutionStrategy(Main::measure);
+    }
+
+    private static int measure(ParseResult parsed) {
+        if (!parsed.hasSubcommand()) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), "name a benchmark");
         }
+        var command = parsed.subcommand().commandSpec().commandLine();
+        BenchmarkReport report;
         try {
-            measure(chosen, args);
-            return 0;
+            report = command.<Benchmark>getCommand().run();
         } catch (IllegalArgumentException misused) {
-            System.err.println(misused.getMessage());
-            return 2;
+            throw new ParameterException(command, misused.getMessage(), misused);
         } catch (Exception failed) {
-            failed.printStackTrace();
-            return 1;
+            throw new ExecutionException(command, "the benchmark failed", failed);
         }
-    }
-
-    private static @Nullable Benchmark find(String name) {
-        return ALL.stream().filter(one -> one.name().equals(name)).findFirst().orElse(null);
-    }
-
-    private static String usage() {
-        return ALL.stream()
-                .map(one -> "  %-10s %s".formatted(one.name(), one.summary()))
-                .collect(
-                        Collectors.joining(
-                                "\n", "testing/benchmarks/run NAME [--argument=value ...]\n", ""));
-    }
-
-    private static void measure(Benchmark benchmark, List<String> args) throws Exception {
-        var arguments = BenchmarkArguments.parse(args.subList(1, args.size()));
-        BenchmarkReport report = benchmark.run(arguments);
-        System.out.println("`testing/benchmarks/run " + String.join(" ", args) + "`");
+        System.out.println(
+                "`testing/benchmarks/run " + String.join(" ", parsed.originalArgs()) + "`");
         System.out.println();
         System.out.println(report.markdown());
         System.out.println(HostInfo.description());
-        Set<String> unused = arguments.unused();
-        if (!unused.isEmpty()) {
-            throw new IllegalArgumentException(benchmark.name() + " does not support " + unused);
-        }
+        return 0;
     }
 }

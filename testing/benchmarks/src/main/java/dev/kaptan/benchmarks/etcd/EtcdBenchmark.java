@@ -1,85 +1,94 @@
 package dev.kaptan.benchmarks.etcd;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.Directories;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Benchmarks one store, or compares Kaptan's store with upstream etcd in alternating rounds. */
+@Command(
+        name = "etcd",
+        description =
+                "Puts, transactions, gets, ranges and watches of 1.5 KB values by number of"
+                        + " clients")
 public final class EtcdBenchmark implements Benchmark {
 
     private static final String ENDPOINT = "127.0.0.1:2379";
     private static final String DIRECTORY_PREFIX = "kaptan-benchmark";
     private static final int PORTS_PER_MEMBER = 3;
 
-    @Override
-    public String name() {
-        return "etcd";
-    }
+    @Option(names = "--etcd", description = "An etcd binary")
+    private String etcd = "";
+
+    @Option(names = "--beside", description = "A second running store")
+    private String beside = "";
+
+    @Option(names = "--port")
+    private int port = 22379;
+
+    @Option(names = "--members")
+    private int members = 1;
+
+    @Option(names = "--directory")
+    private String directoryName = "";
+
+    @Option(names = "--endpoint", description = "A running store")
+    private String endpoint = ENDPOINT;
+
+    @Option(names = "--lib")
+    private String lib = "cli/target/kaptan/lib";
+
+    @Option(names = "--java-options")
+    private String javaOptions = "";
+
+    @Option(names = "--class-cache", arity = "1")
+    private boolean classCache = true;
+
+    @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private final StoreBenchmarkSuite suite = new StoreBenchmarkSuite();
 
     @Override
-    public String summary() {
-        return "puts, transactions, gets, ranges and watches of 1.5 KB values by number of"
-                + " clients; two running stores: --endpoint="
-                + ENDPOINT
-                + " --beside= --ca= --cert= --key=; or members of the built tree and of a real"
-                + " etcd, all started here: --etcd=BINARY --members=1 --lib=cli/target/kaptan/lib"
-                + " --java-options= --class-cache=true --directory= --port=22379;"
-                + " --what=put,txn,get,range,watch,rest --clients=1,16,64,256 --rounds=3"
-                + " --seconds=4 --warm-up=15 --channels=4 --watchers=1000 --keys=100000 --settle=3"
-                + " (minutes before the idle measurement)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments)
-            throws IOException, InterruptedException {
+    public BenchmarkReport run() throws IOException, InterruptedException {
         var stores = new ArrayList<StoreUnderTest>();
-        var directory = directory(arguments.text("directory", ""));
+        var directory = directory(directoryName);
         try {
-            addStores(stores, arguments, directory);
-            return new StoreBenchmarkSuite(arguments).run(stores);
+            addStores(stores, directory);
+            return suite.run(stores);
         } finally {
             stores.forEach(StoreUnderTest::close);
             Directories.delete(directory);
         }
     }
 
-    private static void addStores(
-            List<StoreUnderTest> stores, BenchmarkArguments arguments, Path directory)
+    private void addStores(List<StoreUnderTest> stores, Path directory)
             throws IOException, InterruptedException {
-        String etcd = arguments.text("etcd", "");
         if (etcd.isEmpty()) {
-            stores.add(connect(arguments.text("endpoint", ENDPOINT), arguments));
-            String beside = arguments.text("beside", "");
+            stores.add(connect(endpoint));
             if (!beside.isEmpty()) {
-                stores.add(connect(beside, arguments));
+                stores.add(connect(beside));
             }
             return;
         }
-        int port = arguments.number("port", 22379);
-        int members = arguments.number("members", 1);
-        var java =
-                new ImageJvmCommand(
-                        Path.of(arguments.text("lib", "cli/target/kaptan/lib")),
-                        arguments.text("java-options", ""),
-                        Boolean.parseBoolean(arguments.text("class-cache", "true")));
+        var java = new ImageJvmCommand(Path.of(lib), javaOptions, classCache);
         var ours = MemberCommandLine.state(java, directory, ports(port, members));
         var theirs =
                 MemberCommandLine.etcd(
                         Path.of(etcd),
                         directory,
                         ports(port + members * PORTS_PER_MEMBER, members));
-        stores.add(launch("kaptan", ours, directory, arguments));
-        stores.add(launch("etcd", theirs, directory, arguments));
+        stores.add(launch("kaptan", ours, directory));
+        stores.add(launch("etcd", theirs, directory));
     }
 
     private static List<Integer> ports(int first, int members) {
@@ -94,21 +103,13 @@ public final class EtcdBenchmark implements Benchmark {
                         Files.createDirectories(Path.of(chosen)), DIRECTORY_PREFIX);
     }
 
-    private static StoreUnderTest connect(String endpoints, BenchmarkArguments arguments)
-            throws IOException {
-        var channels = EtcdChannels.open(endpoints, arguments);
+    private StoreUnderTest connect(String endpoints) throws IOException {
+        var channels = EtcdChannels.open(endpoints, connection);
         return new StoreUnderTest(
-                endpoints,
-                channels,
-                new StoreOperations(channels, maxClients(arguments)),
-                List.of());
+                endpoints, channels, new StoreOperations(channels, suite.maxClients()), List.of());
     }
 
-    private static StoreUnderTest launch(
-            String name,
-            List<MemberCommandLine> commands,
-            Path directory,
-            BenchmarkArguments arguments)
+    private StoreUnderTest launch(String name, List<MemberCommandLine> commands, Path directory)
             throws IOException, InterruptedException {
         var processes = new ArrayList<StoreProcess>();
         try {
@@ -124,12 +125,8 @@ public final class EtcdBenchmark implements Benchmark {
         }
         var endpoints =
                 commands.stream().map(MemberCommandLine::endpoint).collect(Collectors.joining(","));
-        var channels = EtcdChannels.open(endpoints, arguments);
+        var channels = EtcdChannels.open(endpoints, connection);
         return new StoreUnderTest(
-                name, channels, new StoreOperations(channels, maxClients(arguments)), processes);
-    }
-
-    private static int maxClients(BenchmarkArguments arguments) {
-        return Math.max(64, Collections.max(arguments.numbers("clients", "1,16,64,256")));
+                name, channels, new StoreOperations(channels, suite.maxClients()), processes);
     }
 }

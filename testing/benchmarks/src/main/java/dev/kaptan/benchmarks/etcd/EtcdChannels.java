@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.etcd;
 
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.etcd.api.KVGrpc;
 import dev.kaptan.etcd.api.WatchGrpc;
 
@@ -24,11 +23,11 @@ record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
     /**
      * @param endpoints a comma-separated list of {@code host:port}
      */
-    static EtcdChannels open(String endpoints, BenchmarkArguments arguments) throws IOException {
+    static EtcdChannels open(String endpoints, ConnectionOptions options) throws IOException {
         String[] targets = endpoints.split(",", -1);
-        ChannelCredentials credentials = credentials(arguments);
+        ChannelCredentials credentials = credentials(options);
         return new EtcdChannels(
-                IntStream.range(0, Math.max(targets.length, arguments.number("channels", 4)))
+                IntStream.range(0, Math.max(targets.length, options.channels))
                         .mapToObj(i -> open(targets[i % targets.length], credentials))
                         .toList());
     }
@@ -37,10 +36,10 @@ record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
         return Grpc.newChannelBuilder(target, credentials).directExecutor().build();
     }
 
-    private static ChannelCredentials credentials(BenchmarkArguments arguments) throws IOException {
-        String ca = arguments.text("ca", "");
-        String certificate = arguments.text("cert", "");
-        String key = arguments.text("key", "");
+    private static ChannelCredentials credentials(ConnectionOptions options) throws IOException {
+        String ca = options.ca;
+        String certificate = options.certificate;
+        String key = options.key;
         if (ca.isEmpty()) {
             return InsecureChannelCredentials.create();
         }

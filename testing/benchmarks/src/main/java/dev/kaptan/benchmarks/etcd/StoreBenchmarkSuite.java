@@ -1,11 +1,13 @@
 package dev.kaptan.benchmarks.etcd;
 
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,31 +17,39 @@ final class StoreBenchmarkSuite {
     private static final String ALL = "put,txn,get,range,watch,rest";
     private static final int WARM_UP_CLIENTS = 64;
 
-    private final List<String> what;
-    private final List<Integer> clients;
-    private final int rounds;
-    private final Duration time;
-    private final Duration warmUp;
-    private final int watchers;
-    private final int idleKeys;
-    private final Duration settling;
+    @Option(names = "--what", split = ",")
+    private List<String> what = List.of(ALL.split(",", -1));
 
-    StoreBenchmarkSuite(BenchmarkArguments arguments) {
-        what = List.of(arguments.text("what", ALL).split(",", -1));
-        clients = arguments.numbers("clients", "1,16,64,256");
-        rounds = arguments.number("rounds", 3);
-        time = Duration.ofSeconds(arguments.number("seconds", 4));
-        warmUp = Duration.ofSeconds(arguments.number("warm-up", 15));
-        watchers = arguments.number("watchers", 1000);
-        idleKeys = arguments.number("keys", 100_000);
-        settling = Duration.ofMinutes(arguments.number("settle", 3));
+    @Option(names = "--clients", split = ",")
+    private List<Integer> clients = List.of(1, 16, 64, 256);
+
+    @Option(names = "--rounds")
+    private int rounds = 3;
+
+    @Option(names = "--seconds")
+    private int seconds = 4;
+
+    @Option(names = "--warm-up")
+    private int warmUpSeconds = 15;
+
+    @Option(names = "--watchers")
+    private int watchers = 1000;
+
+    @Option(names = "--keys")
+    private int idleKeys = 100_000;
+
+    @Option(names = "--settle")
+    private int settlingMinutes = 3;
+
+    int maxClients() {
+        return Math.max(64, Collections.max(clients));
     }
 
     BenchmarkReport run(List<StoreUnderTest> stores) throws IOException, InterruptedException {
         for (var store : stores) {
             prepare(store.calls());
         }
-        var storeComparison = new StoreComparison(stores, rounds, time);
+        var storeComparison = new StoreComparison(stores, rounds, Duration.ofSeconds(seconds));
         for (int concurrency : clients) {
             for (var callType : CallType.values()) {
                 if (what.contains(callType.argumentName())) {
@@ -67,7 +77,7 @@ final class StoreBenchmarkSuite {
         ClosedLoopLoad.times(StoreOperations.KEYS, WARM_UP_CLIENTS, calls::fill);
         for (var callType : CallType.values()) {
             ClosedLoopLoad.during(
-                    warmUp.dividedBy(CallType.values().length),
+                    Duration.ofSeconds(warmUpSeconds).dividedBy(CallType.values().length),
                     WARM_UP_CLIENTS,
                     callType.of(calls));
         }
@@ -87,7 +97,7 @@ final class StoreBenchmarkSuite {
     private BenchmarkReport measureIdle(List<StoreUnderTest> stores)
             throws IOException, InterruptedException {
         var alone = stores.stream().filter(each -> each.members().size() == 1).toList();
-        return new IdleStoreMeasurement(idleKeys, settling).run(alone);
+        return new IdleStoreMeasurement(idleKeys, Duration.ofMinutes(settlingMinutes)).run(alone);
     }
 
     private enum CallType {

@@ -1,11 +1,14 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +21,10 @@ import java.util.Objects;
  * Measures the cost of authorization and admission for Pod creation, alternating between namespaces
  * with and without each feature. The Pods are never scheduled.
  */
+@Command(
+        name = "admission",
+        description =
+                "Cost of roles, PodSecurity, a quota and ten policies for the creation of a Pod")
 public final class AdmissionCostBenchmark implements Benchmark {
 
     private static final int ROLES = 1000;
@@ -25,24 +32,22 @@ public final class AdmissionCostBenchmark implements Benchmark {
     private static final String RBAC =
             "/apis/rbac.authorization.k8s.io/v1/namespaces/benchmark-roles/";
 
-    @Override
-    public String name() {
-        return "admission";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--rounds")
+    private int rounds = 20;
+
+    @Option(names = "--requests")
+    private int requests = 100;
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "cost of roles, PodSecurity, a quota and ten policies for the creation of a Pod:"
-                + " --pid=PID (of the server) --kubeconfig=FILE --rounds=20 --requests=100";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        int rounds = arguments.number("rounds", 20);
-        int requests = arguments.number("requests", 100);
-        var server = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+    public BenchmarkReport run() throws InterruptedException {
+        var server = new ProcessUsage(pid);
         var spaces = new ArrayList<BenchmarkNamespace>();
-        try (RawApiClient api = RawApiClient.open(arguments)) {
+        try (RawApiClient api = kubeconfig.connect()) {
             try {
                 spaces.add(BenchmarkNamespace.create(api, "benchmark-roles"));
                 createRoles(api);

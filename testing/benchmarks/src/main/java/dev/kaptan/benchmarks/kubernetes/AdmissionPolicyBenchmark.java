@@ -20,9 +20,11 @@ import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -35,6 +37,7 @@ import java.util.Map;
  * Measures the cost of one admission policy on an in-process API server, by alternating dry-run Pod
  * creations with many policies and with none.
  */
+@Command(name = "policies", description = "Cost of one admission policy, in this process")
 public final class AdmissionPolicyBenchmark implements Benchmark {
 
     private static final User ADMIN = User.of("benchmark", User.MASTERS_GROUP);
@@ -44,22 +47,17 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
             {"metadata":{"name":"p","labels":{"app":"a"}},"spec":{"containers":[{"name":"c","image":"i:1"},{"name":"d","image":"i:2"}]}}\
             """;
 
-    @Override
-    public String name() {
-        return "policies";
-    }
+    @Option(names = "--policies")
+    private int policies = 100;
+
+    @Option(names = "--rounds")
+    private int rounds = 30;
+
+    @Option(names = "--requests")
+    private int requests = 200;
 
     @Override
-    public String summary() {
-        return "cost of one admission policy, in this process: --policies=100 --rounds=30"
-                + " --requests=200";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws GeneralSecurityException {
-        int policies = arguments.number("policies", 100);
-        int rounds = arguments.number("rounds", 30);
-        int requests = arguments.number("requests", 200);
+    public BenchmarkReport run() throws GeneralSecurityException {
         try (ApiServer server = server()) {
             for (String namespace : List.of("free", "bound")) {
                 post(

@@ -1,37 +1,41 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.time.Duration;
+import java.util.List;
 
 /** Measures requests per second on 1 KiB ConfigMaps, by verb and number of clients. */
+@Command(name = "api", description = "Requests/s by verb, and a watch fan-out")
 public final class ApiThroughputBenchmark implements Benchmark {
 
     private static final String PAYLOAD = "x".repeat(1024);
     private static final int LIST_LIMIT = 100;
 
-    @Override
-    public String name() {
-        return "api";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--watchers")
+    private int watchers = 100;
+
+    @Option(names = "--seconds")
+    private int seconds = 5;
+
+    @Option(names = "--clients", split = ",")
+    private List<Integer> clientCounts = List.of(1, 16, 64);
 
     @Override
-    public String summary() {
-        return "requests/s by verb, and a watch fan-out:"
-                + " --kubeconfig=FILE --clients=1,16,64 --seconds=5 --watchers=100";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        var time = Duration.ofSeconds(arguments.number("seconds", 5));
-        int watchers = arguments.number("watchers", 100);
+    public BenchmarkReport run() throws InterruptedException {
+        var time = Duration.ofSeconds(seconds);
         var report = BenchmarkReport.of("what", "clients", "per second", "p50 / p99, ms");
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-api")) {
-            for (int clients : arguments.numbers("clients", "1,16,64")) {
+            for (int clients : clientCounts) {
                 measure(
                         new ConfigMapRequests(api, benchmarkNamespace, clients),
                         time,

@@ -1,36 +1,40 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 
 /** Measures the time from applying a Deployment on simulated Nodes until every Pod is bound. */
+@Command(
+        name = "schedule",
+        description = "A Deployment over simulated Nodes until all Pods are bound")
 public final class DeploymentSchedulingBenchmark implements Benchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    @Override
-    public String name() {
-        return "schedule";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--nodes")
+    private int nodes = 200;
+
+    @Option(names = "--replicas")
+    private int replicas = 2000;
+
+    @Option(names = "--rounds")
+    private int roundCount = 1;
 
     @Override
-    public String summary() {
-        return "a Deployment over simulated Nodes until all Pods are bound:"
-                + " --kubeconfig=FILE --nodes=200 --replicas=2000 --rounds=1";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        int nodes = arguments.number("nodes", 200);
-        int replicas = arguments.number("replicas", 2000);
-        var rounds = new RoundTimes[arguments.number("rounds", 1)];
-        try (RawApiClient api = RawApiClient.open(arguments);
+    public BenchmarkReport run() throws InterruptedException {
+        var rounds = new RoundTimes[roundCount];
+        try (RawApiClient api = kubeconfig.connect();
                 var simulated = SimulatedNodes.create(api, nodes)) {
             System.err.println(nodes + " Nodes are registered");
             for (int i = 0; i < rounds.length; i++) {

@@ -1,10 +1,13 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -13,34 +16,36 @@ import java.util.concurrent.TimeUnit;
  * Measures the CPU cost of finished Jobs and of CronJobs that are not due, on a single-process
  * server: before they exist, with them, and after their deletion.
  */
+@Command(
+        name = "jobs",
+        description = "CPU of an idle server with and without CronJobs and finished Jobs")
 public final class IdleJobsBenchmark implements Benchmark {
 
     private static final int CLIENTS = 8;
     private static final int TRIES = 600;
     private static final String FINISHED = "\"completionTime\"";
 
-    @Override
-    public String name() {
-        return "jobs";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--count")
+    private int count = 1_000;
+
+    @Option(names = "--rest", description = "Idle seconds before each measurement")
+    private int rest = 60;
+
+    @Option(names = "--seconds")
+    private int seconds = 60;
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "CPU of an idle server with and without CronJobs and finished Jobs: --pid=PID (of"
-                + " the server) --kubeconfig=FILE --count=1000 (of each) --rest=60 (seconds"
-                + " before each measurement) --seconds=60";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        int count = arguments.number("count", 1_000);
-        int rest = arguments.number("rest", 60);
-        int seconds = arguments.number("seconds", 60);
-        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+    public BenchmarkReport run() throws Exception {
+        var process = new ProcessUsage(pid);
         var report =
                 BenchmarkReport.of(
                         "CronJobs and finished Jobs", "CPU, % of a core", "resident, MB");
-        try (RawApiClient api = RawApiClient.open(arguments)) {
+        try (RawApiClient api = kubeconfig.connect()) {
             measure("none", rest, seconds, process, report);
             try (var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-jobs")) {
                 ClosedLoopLoad.times(

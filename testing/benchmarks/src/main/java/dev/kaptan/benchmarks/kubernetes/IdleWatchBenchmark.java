@@ -1,11 +1,14 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -13,19 +16,31 @@ import java.util.ArrayList;
 import java.util.Locale;
 
 /** Measures the cost of idle watches in server memory and in other clients' GET throughput. */
+@Command(
+        name = "watches",
+        description =
+                "Gets/s and memory with and without idle watches and unfinished request bodies")
 public final class IdleWatchBenchmark implements Benchmark {
 
-    @Override
-    public String name() {
-        return "watches";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
 
-    @Override
-    public String summary() {
-        return "gets/s and memory with and without idle watches and unfinished request bodies:"
-                + " --pid=PID (of the server) --kubeconfig=FILE --watches=10000 --bodies=0"
-                + " --clients=4 --rounds=5 --seconds=3";
-    }
+    @Option(names = "--watches")
+    private int watches = 10_000;
+
+    @Option(names = "--bodies", description = "Unfinished request bodies")
+    private int bodies = 0;
+
+    @Option(names = "--clients")
+    private int clients = 4;
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
+
+    @Option(names = "--seconds")
+    private int seconds = 3;
+
+    @Option(names = "--rounds")
+    private int rounds = 5;
 
     /** The measurements of one phase, with or without watches. */
     private record PhaseResult(
@@ -45,10 +60,8 @@ public final class IdleWatchBenchmark implements Benchmark {
     }
 
     @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        int watches = arguments.number("watches", 10_000);
-        int bodies = arguments.number("bodies", 0);
-        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+    public BenchmarkReport run() throws Exception {
+        var process = new ProcessUsage(pid);
         var report =
                 BenchmarkReport.of(
                         "idle watches",
@@ -56,14 +69,14 @@ public final class IdleWatchBenchmark implements Benchmark {
                         "server CPU, us per get",
                         "live heap, MB",
                         "resident, MB");
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-watches")) {
             var body = ApiThroughputBenchmark.configMap("read", "0");
             api.ignoringNotFoundOrConflict(
                     () -> api.post(benchmarkNamespace.core("configmaps"), body));
             String path = benchmarkNamespace.core("configmaps/read");
-            measure("warm-up", process, api, path, arguments);
-            PhaseResult before = measure("none", process, api, path, arguments);
+            measure("warm-up", process, api, path);
+            PhaseResult before = measure("none", process, api, path);
             PhaseResult beside;
             try (var open =
                     IdleWatches.open(
@@ -71,9 +84,9 @@ public final class IdleWatchBenchmark implements Benchmark {
                             benchmarkNamespace.core("configmaps"),
                             watches,
                             bodies)) {
-                beside = measure(Integer.toString(watches), process, api, path, arguments);
+                beside = measure(Integer.toString(watches), process, api, path);
             }
-            PhaseResult after = measure("none again", process, api, path, arguments);
+            PhaseResult after = measure("none again", process, api, path);
             for (PhaseResult phaseResult : new PhaseResult[] {before, beside, after}) {
                 phaseResult.addTo(report);
             }
@@ -95,18 +108,12 @@ public final class IdleWatchBenchmark implements Benchmark {
                         (beside.resident - before.resident) * 1000 / connections);
     }
 
-    private static PhaseResult measure(
-            String name,
-            ProcessUsage process,
-            RawApiClient api,
-            String path,
-            BenchmarkArguments arguments)
+    private PhaseResult measure(String name, ProcessUsage process, RawApiClient api, String path)
             throws InterruptedException, IOException {
-        var time = Duration.ofSeconds(arguments.number("seconds", 3));
-        int clients = arguments.number("clients", 4);
+        var time = Duration.ofSeconds(seconds);
         var rates = new ArrayList<Double>();
         var cpu = new ArrayList<Double>();
-        for (int i = 0; i < arguments.number("rounds", 5); i++) {
+        for (int i = 0; i < rounds; i++) {
             double before = process.cpuSeconds();
             var result = ClosedLoopLoad.during(time, clients, (client, number) -> api.get(path));
             double gets = result.perSecond() * time.toSeconds();

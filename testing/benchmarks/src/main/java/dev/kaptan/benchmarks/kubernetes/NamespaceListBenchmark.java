@@ -1,9 +1,12 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,29 +17,28 @@ import java.util.Locale;
  * Measures listing one small namespace while the number of Pods in another grows. The latency
  * should stay constant.
  */
+@Command(name = "list", description = "List of one namespace as the number of Pods elsewhere grows")
 public final class NamespaceListBenchmark implements Benchmark {
 
     private static final int CREATORS = 16;
     private static final String ELSEWHERE = "benchmark-list-elsewhere";
 
-    @Override
-    public String name() {
-        return "list";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--size")
+    private int size = 50;
+
+    @Option(names = "--totals", split = ",")
+    private List<Integer> totals = List.of(50, 2000, 10000);
+
+    @Option(names = "--seconds")
+    private int seconds = 5;
 
     @Override
-    public String summary() {
-        return "list of one namespace as the number of Pods elsewhere grows: --kubeconfig=FILE"
-                + " --size=50 --totals=50,2000,10000 --seconds=5";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        int size = arguments.number("size", 50);
-        List<Integer> totals = arguments.numbers("totals", "50,2000,10000");
-        var time = Duration.ofSeconds(arguments.number("seconds", 5));
+    public BenchmarkReport run() throws InterruptedException {
+        var time = Duration.ofSeconds(seconds);
         var report = BenchmarkReport.of("listed", "total pods", "lists/s", "p50 / p99, ms");
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var small = BenchmarkNamespace.create(api, "benchmark-list");
                 var large = BenchmarkNamespace.create(api, ELSEWHERE)) {
             create(api, small, 0, size);

@@ -1,40 +1,45 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the memory that stored objects use in a single-process server. */
+@Command(name = "objects", description = "Memory of a server with many ConfigMaps")
 public final class ObjectMemoryBenchmark implements Benchmark {
 
     private static final int CLIENTS = 16;
 
-    @Override
-    public String name() {
-        return "objects";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--count")
+    private int count = 28_000;
+
+    @Option(names = "--rest", description = "Idle seconds before each measurement")
+    private int rest = 60;
+
+    @Option(names = "--bytes")
+    private int bytes = 1_500;
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "memory of a server with many ConfigMaps: --pid=PID (of the server)"
-                + " --kubeconfig=FILE --count=28000 --bytes=1500 --rest=60 (seconds)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        int count = arguments.number("count", 28_000);
-        String value = "x".repeat(arguments.number("bytes", 1_500));
-        int rest = arguments.number("rest", 60);
-        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+    public BenchmarkReport run() throws Exception {
+        String value = "x".repeat(bytes);
+        var process = new ProcessUsage(pid);
         var report =
                 BenchmarkReport.of(
                         "ConfigMaps", "resident, MB", "resident after GC, MB", "live heap, MB");
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-objects")) {
             measure(0, rest, process, report);
             ClosedLoopLoad.times(

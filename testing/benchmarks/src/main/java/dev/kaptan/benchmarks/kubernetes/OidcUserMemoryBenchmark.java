@@ -1,10 +1,12 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.URI;
@@ -16,30 +18,32 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /** Measures the memory that a server retains for many OIDC users who each send one request. */
+@Command(name = "users", description = "Memory of a server with many OpenID Connect users")
 public final class OidcUserMemoryBenchmark implements Benchmark {
 
     private static final int CLIENTS = 4;
     private static final int UNAUTHORIZED = 401;
 
-    @Override
-    public String name() {
-        return "users";
-    }
+    @Option(names = "--port")
+    private int port = 18_443;
+
+    @Option(names = "--count")
+    private int count = 10_000;
+
+    @Option(names = "--server")
+    private String server = "https://127.0.0.1:6443";
+
+    @Option(names = "--data-dir", required = true, description = "The server's data directory")
+    private String dataDirectory = "";
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "memory of a server with many OpenID Connect users: --data-dir=DIR and --pid=PID (of"
-                + " the server) --server=https://127.0.0.1:6443 --count=10000 --port=18443";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        Path data = Path.of(arguments.required("data-dir"));
-        int port = arguments.number("port", 18_443);
-        int count = arguments.number("count", 10_000);
-        String server = arguments.text("server", "https://127.0.0.1:6443");
+    public BenchmarkReport run() throws Exception {
+        Path data = Path.of(dataDirectory);
         requireIssuerConfigured(data, port);
-        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+        var process = new ProcessUsage(pid);
         var report = BenchmarkReport.of("users", "live heap, MB", "resident, MB");
         try (var provider = new FakeOidcProvider(data.resolve("pki"), port);
                 var client = HttpClient.newBuilder().sslContext(provider.clientTls()).build()) {

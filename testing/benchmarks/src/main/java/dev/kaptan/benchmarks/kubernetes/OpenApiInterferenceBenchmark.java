@@ -1,11 +1,14 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +26,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Measures GET latency while clients download the OpenAPI documents of many CRDs. */
+@Command(
+        name = "openapi",
+        description = "Latency of gets during OpenAPI downloads; the CRDs stay in the cluster")
 public final class OpenApiInterferenceBenchmark implements Benchmark {
 
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
@@ -54,26 +60,22 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
                     new OpenApiDownload("v2 JSON, gzip", "/openapi/v2", JSON, "gzip"),
                     new OpenApiDownload("v3 index", "/openapi/v3", JSON, "gzip"));
 
-    @Override
-    public String name() {
-        return "openapi";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--clients")
+    private int clients = 3;
+
+    @Option(names = "--crds", required = true, description = "A file with one JSON object per line")
+    private String crdFile = "";
 
     @Override
-    public String summary() {
-        return "latency of gets during OpenAPI downloads; the CRDs stay in the cluster:"
-                + " --kubeconfig=FILE --crds=FILE (one JSON object per line) --clients=3";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        Path crds = Path.of(arguments.required("crds"));
-        int clients = arguments.number("clients", 3);
+    public BenchmarkReport run() throws Exception {
+        Path crds = Path.of(crdFile);
         var report =
                 BenchmarkReport.of(
                         "beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
-        try (RawApiClient api = RawApiClient.open(arguments);
-                RawApiClient downloader = RawApiClient.open(arguments)) {
+        try (RawApiClient api = kubeconfig.connect();
+                RawApiClient downloader = kubeconfig.connect()) {
             api.ignoringNotFoundOrConflict(() -> api.post(CRDS, SPARE_CRD));
             install(api, crds);
             Callable<Long> pause =

@@ -1,11 +1,14 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.Shell;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -18,31 +21,33 @@ import java.util.Locale;
  * containers: per Pod, one that holds the network and one that joins it. The two alternate over
  * several rounds.
  */
+@Command(name = "pods", description = "Pods until ready, compared with plain docker run")
 public final class PodStartupBenchmark implements Benchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    @Override
-    public String name() {
-        return "pods";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--pods")
+    private int pods = 10;
+
+    @Option(names = "--rounds")
+    private int rounds = 5;
+
+    @Option(names = "--parallel")
+    private int parallel = 4;
+
+    @Option(names = "--image")
+    private String image = "busybox:1.36";
+
+    @Option(names = "--sandbox")
+    private String sandbox = "kaptan.dev/pause:3";
 
     @Override
-    public String summary() {
-        return "Pods until ready, compared with plain docker run: --kubeconfig=FILE --pods=10"
-                + " --rounds=5 --parallel=4 --image=busybox:1.36 --sandbox=kaptan.dev/pause:3";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        int pods = arguments.number("pods", 10);
-        int rounds = arguments.number("rounds", 5);
-        int parallel = arguments.number("parallel", 4);
-        String image = arguments.text("image", "busybox:1.36");
-        String sandbox = arguments.text("sandbox", "kaptan.dev/pause:3");
+    public BenchmarkReport run() throws Exception {
         var ours = new double[rounds];
         var docker = new double[rounds];
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-pods")) {
             for (int i = 0; i < rounds; i++) {
                 ours[i] = pods(api, benchmarkNamespace, pods, image, "round-" + i);

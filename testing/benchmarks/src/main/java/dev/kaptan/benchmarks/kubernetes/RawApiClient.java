@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.kubernetes;
 
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
 
@@ -34,9 +33,8 @@ final class RawApiClient implements AutoCloseable {
     }
 
     /** Opens a client from {@code --kubeconfig}, or else from KUBECONFIG. */
-    static RawApiClient open(BenchmarkArguments arguments) {
-        String fromEnvironment = System.getenv("KUBECONFIG");
-        String file = arguments.text("kubeconfig", fromEnvironment == null ? "" : fromEnvironment);
+    static RawApiClient open(String file) {
+
         if (file.isEmpty()) {
             throw new IllegalArgumentException("specify --kubeconfig=FILE or set KUBECONFIG");
         }

@@ -1,11 +1,14 @@
 package dev.kaptan.benchmarks.kubernetes;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,28 +17,31 @@ import java.util.List;
  * Measures the cost of encryption at rest by alternating between Secrets, which are encrypted, and
  * ConfigMaps of the same size, which are not.
  */
+@Command(
+        name = "secrets",
+        description = "Cost of encryption, Secrets compared with ConfigMaps of 1 KB")
 public final class SecretEncryptionBenchmark implements Benchmark {
 
     /** Valid base64, as Secrets require. */
     private static final String PAYLOAD = "eHh4".repeat(256);
 
-    @Override
-    public String name() {
-        return "secrets";
-    }
+    @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--rounds")
+    private int rounds = 20;
+
+    @Option(names = "--requests")
+    private int requests = 300;
+
+    @Option(names = "--clients")
+    private int clients = 1;
+
+    @Option(names = "--pid", required = true, description = "The process ID of the server")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "cost of encryption, Secrets compared with ConfigMaps of 1 KB: --pid=PID (of the"
-                + " server) --kubeconfig=FILE --rounds=20 --requests=300 --clients=1";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        int rounds = arguments.number("rounds", 20);
-        int requests = arguments.number("requests", 300);
-        int clients = arguments.number("clients", 1);
-        var server = new ProcessUsage(Long.parseLong(arguments.required("pid")));
+    public BenchmarkReport run() throws InterruptedException {
+        var server = new ProcessUsage(pid);
         var report =
                 BenchmarkReport.of(
                         "what",
@@ -43,7 +49,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
                         "Secret, ms",
                         "ratio of the medians",
                         "ratio of server CPU");
-        try (RawApiClient api = RawApiClient.open(arguments);
+        try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-secrets")) {
             var kinds =
                     List.of(

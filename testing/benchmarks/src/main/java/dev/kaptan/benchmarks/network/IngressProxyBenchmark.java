@@ -1,10 +1,12 @@
 package dev.kaptan.benchmarks.network;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.process.Directories;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.List;
  * Compares Kaptan's Ingress proxy with nginx as a reverse proxy to the same Pods, in alternating
  * rounds.
  */
+@Command(name = "ingress", description = "Requests through the Ingress proxy, compared with nginx")
 public final class IngressProxyBenchmark implements Benchmark {
 
     /** The result of one proxy in one round. */
@@ -38,24 +41,24 @@ public final class IngressProxyBenchmark implements Benchmark {
         }
     }
 
-    @Override
-    public String name() {
-        return "ingress";
-    }
+    @Option(names = "--nginx")
+    private String program = "nginx";
+
+    @Option(names = "--clients")
+    private int clients = 32;
+
+    @Option(names = "--rounds")
+    private int rounds = 7;
+
+    @Option(names = "--warm-up", description = "Unmeasured requests")
+    private int warmUp = 50_000;
+
+    @Option(names = "--seconds")
+    private int seconds = 3;
 
     @Override
-    public String summary() {
-        return "requests through the Ingress proxy, compared with nginx: --nginx=nginx --clients=32"
-                + " --rounds=7 --seconds=3 --warm-up=50000 (unmeasured requests)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        var program = arguments.text("nginx", "nginx");
-        int clients = arguments.number("clients", 32);
-        int rounds = arguments.number("rounds", 7);
-        int warmUp = arguments.number("warm-up", 50_000);
-        var time = Duration.ofSeconds(arguments.number("seconds", 3));
+    public BenchmarkReport run() throws Exception {
+        var time = Duration.ofSeconds(seconds);
         var own = new ArrayList<RoundResult>();
         var others = new ArrayList<RoundResult>();
         var directory = Files.createTempDirectory("kaptan-ingress");

@@ -1,9 +1,11 @@
 package dev.kaptan.benchmarks.network;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.List;
  * Compares DNS lookups of Services with dnsmasq serving the same names from a file, in alternating
  * rounds.
  */
+@Command(name = "dns", description = "DNS lookups of Services, compared with dnsmasq")
 public final class ServiceDnsBenchmark implements Benchmark {
 
     /** The result of one server in one round. */
@@ -30,25 +33,28 @@ public final class ServiceDnsBenchmark implements Benchmark {
         }
     }
 
-    @Override
-    public String name() {
-        return "dns";
-    }
+    @Option(names = "--clients")
+    private int clients = 16;
+
+    @Option(names = "--rounds")
+    private int rounds = 5;
+
+    @Option(names = "--warm-up", description = "Unmeasured rounds")
+    private int warmUp = 8;
+
+    @Option(names = "--dnsmasq")
+    private String program = "dnsmasq";
+
+    @Option(names = "--services")
+    private int serviceCount = 1_000;
+
+    @Option(names = "--seconds")
+    private int seconds = 3;
 
     @Override
-    public String summary() {
-        return "DNS lookups of Services, compared with dnsmasq: --dnsmasq=dnsmasq --services=1000"
-                + " --clients=16 --rounds=5 --seconds=3 --warm-up=8 (unmeasured rounds)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        var services = new SampleServices(arguments.number("services", 1_000));
-        int clients = arguments.number("clients", 16);
-        int rounds = arguments.number("rounds", 5);
-        int warmUp = arguments.number("warm-up", 8);
-        var time = Duration.ofSeconds(arguments.number("seconds", 3));
-        var program = arguments.text("dnsmasq", "dnsmasq");
+    public BenchmarkReport run() throws Exception {
+        var services = new SampleServices(serviceCount);
+        var time = Duration.ofSeconds(seconds);
         var directory = Files.createTempDirectory("kaptan-dns");
         var own = new ArrayList<RoundResult>();
         var others = new ArrayList<RoundResult>();

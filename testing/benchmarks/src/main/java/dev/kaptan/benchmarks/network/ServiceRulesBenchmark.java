@@ -1,10 +1,12 @@
 package dev.kaptan.benchmarks.network;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.List;
@@ -15,28 +17,32 @@ import java.util.concurrent.TimeUnit;
  * Measures how quickly Service rules are programmed: a full sync after a host restart, compared
  * with the same Services in kube-proxy's layout, and a single endpoint change.
  */
+@Command(
+        name = "services",
+        description =
+                "Service rules after a restart and after a change, in a separate network namespace,"
+                        + " as root")
 public final class ServiceRulesBenchmark implements Benchmark {
 
     /** Longer than a change takes, so that each gets its own transaction. */
     private static final long PAUSE_MILLIS = 30;
 
-    @Override
-    public String name() {
-        return "services";
-    }
+    @Option(names = "--rounds")
+    private int rounds = 3;
+
+    @Option(names = "--changes")
+    private int changes = 100;
+
+    @Option(names = "--services")
+    private int serviceCount = 10_000;
+
+    @Option(names = "--few")
+    private int fewServices = 100;
 
     @Override
-    public String summary() {
-        return "Service rules after a restart and after a change, in a separate network namespace,"
-                + " as root: --services=10000 --rounds=3 --few=100 --changes=100";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        var many = new SampleServices(arguments.number("services", 10_000));
-        var few = new SampleServices(arguments.number("few", 100));
-        int rounds = arguments.number("rounds", 3);
-        int changes = arguments.number("changes", 100);
+    public BenchmarkReport run() throws Exception {
+        var many = new SampleServices(serviceCount);
+        var few = new SampleServices(fewServices);
         var report = restarts(many, rounds);
         var changed =
                 BenchmarkReport.of(

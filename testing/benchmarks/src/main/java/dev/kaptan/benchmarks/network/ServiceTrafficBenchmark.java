@@ -1,9 +1,11 @@
 package dev.kaptan.benchmarks.network;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.Locale;
@@ -12,26 +14,28 @@ import java.util.Locale;
  * Compares Pod-to-Pod traffic through a Service's cluster IP with traffic to the Pod IP, in
  * alternating rounds.
  */
+@Command(
+        name = "traffic",
+        description =
+                "A Pod reached through its Service and by its Pod IP, in network namespaces, as"
+                        + " root")
 public final class ServiceTrafficBenchmark implements Benchmark {
 
-    @Override
-    public String name() {
-        return "traffic";
-    }
+    @Option(names = "--rounds")
+    private int rounds = 9;
+
+    @Option(names = "--warm-up", description = "Unmeasured rounds")
+    private int warmUp = 2;
+
+    @Option(names = "--millis")
+    private int millis = 1_000;
+
+    @Option(names = "--services")
+    private int serviceCount = 1_000;
 
     @Override
-    public String summary() {
-        return "a Pod reached through its Service and by its Pod IP, in network namespaces, as"
-                + " root: --services=1000 --rounds=9 --millis=1000 --warm-up=2 (unmeasured"
-                + " rounds)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        var services = new SampleServices(arguments.number("services", 1_000));
-        int rounds = arguments.number("rounds", 9);
-        int warmUp = arguments.number("warm-up", 2);
-        int millis = arguments.number("millis", 1_000);
+    public BenchmarkReport run() throws Exception {
+        var services = new SampleServices(serviceCount);
         var report = BenchmarkReport.of("per second", "by Pod IP", "through the Service", "times");
         try (var api = FakeServiceApiServer.of(services);
                 var network = new PodNetworkFixture();

@@ -1,29 +1,27 @@
 package dev.kaptan.benchmarks.process;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the memory and CPU usage of an idle process. */
+@Command(name = "idle", description = "Resident memory and CPU of a process")
 public final class IdleProcessBenchmark implements Benchmark {
 
-    @Override
-    public String name() {
-        return "idle";
-    }
+    @Option(names = "--seconds")
+    private int seconds = 60;
+
+    @Option(names = "--pid", required = true, description = "The process ID")
+    private long pid;
 
     @Override
-    public String summary() {
-        return "resident memory and CPU of a process: --pid=PID --seconds=60";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        var process = new ProcessUsage(Long.parseLong(arguments.required("pid")));
-        int seconds = arguments.number("seconds", 60);
+    public BenchmarkReport run() throws InterruptedException {
+        var process = new ProcessUsage(pid);
         double before = process.cpuSeconds();
         TimeUnit.SECONDS.sleep(seconds);
         double cpu = (process.cpuSeconds() - before) / seconds * 100;

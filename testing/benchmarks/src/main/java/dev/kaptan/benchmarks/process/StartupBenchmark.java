@@ -1,9 +1,11 @@
 package dev.kaptan.benchmarks.process;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,29 +13,22 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Measures how long {@code ./kaptan up} takes to report that the cluster is ready. */
+@Command(name = "startup", description = "./kaptan up until ready, in a temporary data directory")
 public final class StartupBenchmark implements Benchmark {
 
-    @Override
-    public String name() {
-        return "startup";
-    }
+    @Option(names = "--rounds")
+    private int rounds = 5;
+
+    @Option(names = "--port")
+    private int port = 16443;
+
+    @Option(names = "--state-port")
+    private int statePort = 12379;
 
     @Override
-    public String summary() {
-        return "./kaptan up until ready, in a temporary data directory: --rounds=5 --port=16443"
-                + " --state-port=12379";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws Exception {
-        int rounds = arguments.number("rounds", 5);
+    public BenchmarkReport run() throws Exception {
         Path data = Files.createTempDirectory("kaptan-benchmark");
-        var launcher =
-                new KaptanLauncher(
-                        KaptanLauncher.LOCAL_SCRIPT,
-                        data,
-                        arguments.number("port", 16443),
-                        arguments.number("state-port", 12379));
+        var launcher = new KaptanLauncher(KaptanLauncher.LOCAL_SCRIPT, data, port, statePort);
         var seconds = new double[rounds + 1];
         try {
             for (int i = 0; i <= rounds; i++) {

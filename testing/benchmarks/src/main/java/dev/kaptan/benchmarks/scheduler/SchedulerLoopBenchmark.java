@@ -1,8 +1,10 @@
 package dev.kaptan.benchmarks.scheduler;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.util.ArrayList;
 
@@ -10,28 +12,29 @@ import java.util.ArrayList;
  * Measures the Pods per second of the scheduling loop alone. Bindings succeed immediately and are
  * fed back as informer events.
  */
+@Command(name = "loop", description = "Pods/s of the scheduler's loop in this process")
 public final class SchedulerLoopBenchmark implements Benchmark {
 
-    @Override
-    public String name() {
-        return "loop";
-    }
+    @Option(names = "--nodes")
+    private int nodes = 5000;
+
+    @Option(names = "--pods")
+    private int pods = 10_000;
+
+    @Option(names = "--zones")
+    private int zones = 3;
+
+    @Option(names = "--rounds")
+    private int count = 5;
+
+    @Option(names = "--heartbeats", description = "Node updates per second")
+    private int heartbeats = 0;
+
+    @Option(names = "--apart", description = "10: also run with anti-affinity on every tenth Pod")
+    private int apart = 0;
 
     @Override
-    public String summary() {
-        return "pods/s of the scheduler's loop in this process: --nodes=5000 --pods=10000 --zones=3"
-                + " --rounds=5 --heartbeats=0 (Node updates/s) --apart=0 (10: also run with"
-                + " anti-affinity on every tenth Pod)";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments) throws InterruptedException {
-        int nodes = arguments.number("nodes", 5000);
-        int pods = arguments.number("pods", 10_000);
-        int zones = arguments.number("zones", 3);
-        int count = arguments.number("rounds", 5);
-        int heartbeats = arguments.number("heartbeats", 0);
-        int apart = arguments.number("apart", 0);
+    public BenchmarkReport run() throws InterruptedException {
         var rounds = new ArrayList<SchedulingRounds>();
         rounds.add(new SchedulingRounds(new SchedulingWorkload(nodes, pods, zones, heartbeats, 0)));
         if (apart > 0) {

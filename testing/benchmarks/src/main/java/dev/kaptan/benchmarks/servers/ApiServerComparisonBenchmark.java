@@ -1,10 +1,13 @@
 package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.Directories;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,35 +19,42 @@ import java.util.List;
  * Compares this checkout's cluster with kube-apiserver and etcd, or with another checkout, in
  * alternating rounds.
  */
+@Command(
+        name = "servers",
+        description =
+                "Requests, watches and starts compared with another server, both started here")
 public final class ApiServerComparisonBenchmark implements Benchmark {
 
     private static final String PARTS = "configmaps,custom,cold,restart";
     private static final int PORTS_PER_SERVER = 100;
 
-    @Override
-    public String name() {
-        return "servers";
-    }
+    @Option(names = "--port")
+    private int port = 16443;
+
+    @Option(
+            names = "--launcher",
+            description =
+                    "The kaptan launcher of another checkout, instead of --apiserver and --etcd")
+    private String launcher = "";
+
+    @Option(names = "--apiserver", description = "A kube-apiserver binary")
+    private String apiServerBinary = "";
+
+    @Option(names = "--etcd", description = "An etcd binary")
+    private String etcdBinary = "";
+
+    @Option(names = "--what", description = "The parts to run")
+    private String what = PARTS;
+
+    @Mixin private final MeasurementOptions measurements = new MeasurementOptions();
 
     @Override
-    public String summary() {
-        return "requests, watches and starts compared with another server, both started here:"
-                + " --apiserver=BINARY --etcd=BINARY, or --launcher=FILE (kaptan of another"
-                + " checkout); --what="
-                + PARTS
-                + " --rounds=3 --warm-up=4 (unmeasured rounds) --requests=4000 --clients=16"
-                + " --watchers=100 --objects=100000 --port=16443";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments)
-            throws IOException, InterruptedException {
+    public BenchmarkReport run() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("kaptan-benchmark");
         try {
-            int port = arguments.number("port", 16443);
             var own = kaptan(KaptanLauncher.LOCAL_SCRIPT, directory.resolve("own"), port);
-            var other = other(arguments, directory, port + PORTS_PER_SERVER);
-            return measure(List.of(own, other), arguments);
+            var other = other(directory, port + PORTS_PER_SERVER);
+            return measure(List.of(own, other));
         } finally {
             Directories.delete(directory);
         }
@@ -55,14 +65,17 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
                 new KaptanLauncher(script, data, port, port + PORTS_PER_SERVER / 2));
     }
 
-    private static ServerUnderTest other(BenchmarkArguments arguments, Path directory, int port)
+    private ServerUnderTest other(Path directory, int port)
             throws IOException, InterruptedException {
-        String launcher = arguments.text("launcher", "");
         if (!launcher.isEmpty()) {
             return kaptan(Path.of(launcher), directory.resolve("other"), port);
         }
-        var apiServer = Path.of(arguments.required("apiserver"));
-        var etcd = Path.of(arguments.required("etcd"));
+        if (apiServerBinary.isEmpty() || etcdBinary.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "either --launcher, or --apiserver and --etcd are required");
+        }
+        var apiServer = Path.of(apiServerBinary);
+        var etcd = Path.of(etcdBinary);
         var certificates = directory.resolve("certificates");
         var issuer = kaptan(KaptanLauncher.LOCAL_SCRIPT, certificates, port);
         try {
@@ -73,13 +86,12 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
         return new UpstreamServer(apiServer, etcd, certificates, directory.resolve("other"), port);
     }
 
-    private static BenchmarkReport measure(
-            List<ServerUnderTest> servers, BenchmarkArguments arguments)
+    private BenchmarkReport measure(List<ServerUnderTest> servers)
             throws IOException, InterruptedException {
-        var warm = new WarmRequestMeasurements(servers, arguments);
-        var starts = new ColdStartMeasurements(servers, arguments);
+        var warm = new WarmRequestMeasurements(servers, measurements);
+        var starts = new ColdStartMeasurements(servers, measurements);
         var reports = new ArrayList<BenchmarkReport>();
-        for (String part : arguments.text("what", PARTS).split(",", -1)) {
+        for (String part : what.split(",", -1)) {
             try {
                 reports.add(
                         switch (part) {

@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 
@@ -21,11 +20,11 @@ final class ColdStartMeasurements {
 
     private record RestartResult(double seconds, long megabytes) {}
 
-    ColdStartMeasurements(List<ServerUnderTest> servers, BenchmarkArguments arguments) {
+    ColdStartMeasurements(List<ServerUnderTest> servers, MeasurementOptions options) {
         this.servers = servers;
-        rounds = arguments.number("rounds", 3);
-        clients = arguments.number("clients", 16);
-        objects = arguments.number("objects", 100_000);
+        rounds = options.rounds;
+        clients = options.clients;
+        objects = options.objects;
     }
 
     /** Measures creates on a new server from the moment it is ready. */

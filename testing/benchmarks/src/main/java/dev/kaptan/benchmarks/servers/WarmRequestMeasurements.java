@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
@@ -45,13 +44,13 @@ final class WarmRequestMeasurements {
         void send(RawHttpConnection connection, String name) throws IOException;
     }
 
-    WarmRequestMeasurements(List<ServerUnderTest> servers, BenchmarkArguments arguments) {
+    WarmRequestMeasurements(List<ServerUnderTest> servers, MeasurementOptions options) {
         this.servers = servers;
-        warmUp = arguments.number("warm-up", 4);
-        rounds = arguments.number("rounds", 3);
-        requests = arguments.number("requests", 4000);
-        clients = arguments.number("clients", 16);
-        watchers = arguments.number("watchers", 100);
+        warmUp = options.warmUp;
+        rounds = options.rounds;
+        requests = options.requests;
+        clients = options.clients;
+        watchers = options.watchers;
     }
 
     BenchmarkReport measure(BenchmarkResource benchmarkResource)

@@ -1,10 +1,12 @@
 package dev.kaptan.benchmarks.testing;
 
 import dev.kaptan.benchmarks.Benchmark;
-import dev.kaptan.benchmarks.BenchmarkArguments;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
 import dev.kaptan.benchmarks.process.Shell;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import java.io.File;
 import java.io.IOException;
@@ -20,28 +22,25 @@ import java.util.stream.Stream;
  * Compares test classes on {@code kaptan-junit} with the same tests on fabric8's mock, in
  * alternating rounds.
  */
+@Command(
+        name = "tests",
+        description =
+                "Test classes on kaptan-junit compared with fabric8's mock, each round in its own"
+                        + " JVM")
 public final class JunitStartupBenchmark implements Benchmark {
     /** Matches the jars that the services need but a small project's tests would not have. */
     private static final Pattern EXCLUDED_JARS =
             Pattern.compile(
                     "spring|logback|log4j|jetty|grpc|opentelemetry|docker|protobuf|dnsjava");
 
-    @Override
-    public String name() {
-        return "tests";
-    }
+    @Option(names = "--rounds")
+    private int rounds = 5;
+
+    @Option(names = "--classes")
+    private int classes = 6;
 
     @Override
-    public String summary() {
-        return "test classes on kaptan-junit compared with fabric8's mock, each round in its own"
-                + " JVM: --rounds=5 --classes=6";
-    }
-
-    @Override
-    public BenchmarkReport run(BenchmarkArguments arguments)
-            throws IOException, InterruptedException {
-        int rounds = arguments.number("rounds", 5);
-        int classes = arguments.number("classes", 6);
+    public BenchmarkReport run() throws IOException, InterruptedException {
         if (classes < 2) {
             throw new IllegalArgumentException("--classes must be 2 or more, is " + classes);
         }

@@ -4,6 +4,8 @@ import dev.kaptan.robustness.cluster.DirectoryTrees;
 import dev.kaptan.robustness.cluster.PostgresContainer;
 import dev.kaptan.robustness.cluster.ProcessCluster;
 
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +24,14 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        var parsed = new RobustnessArguments();
+        var commandLine = new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true);
         RobustnessOptions options;
         try {
-            options = RobustnessOptions.parse(arguments);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + "\n" + RobustnessOptions.USAGE);
+            commandLine.parseArgs(arguments);
+            options = parsed.options();
+        } catch (CommandLine.ParameterException | IllegalArgumentException e) {
+            System.err.println(e.getMessage() + "\n" + commandLine.getUsageMessage());
             System.exit(2);
             return;
         }

@@ -1,0 +1,36 @@
+package dev.kaptan.benchmarks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+class MainTest {
+    @Test
+    void readsValuesAndKeepsDefaults() {
+        var api =
+                Main.commandLine()
+                        .parseArgs("api", "--seconds=7", "--clients=1,16")
+                        .subcommand()
+                        .commandSpec();
+        assertThat(api.findOption("--seconds").<Integer>getValue()).isEqualTo(7);
+        assertThat(api.findOption("--watchers").<Integer>getValue()).isEqualTo(100);
+        assertThat(api.findOption("--clients").<List<Integer>>getValue()).containsExactly(1, 16);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "loop, --typo=x, Unknown option",
+        "loop, nodes=5, Unmatched argument",
+        "loop, --nodes=x, is not an int",
+        "idle, --seconds=1, Missing required option"
+    })
+    void rejectsBadArgumentsBeforeMeasuring(String benchmark, String argument, String message) {
+        assertThatThrownBy(() -> Main.commandLine().parseArgs(benchmark, argument))
+                .hasMessageContaining(message);
+    }
+}
