@@ -33,7 +33,7 @@ class EngineHostIT {
                         "engine-host-it", "unix:///var/run/docker.sock", "kaptan", "10.244.0.0/16");
         var local = new LocalHostAccess();
         try (var runtime = DockerRuntime.of(settings)) {
-            try (var host = new EngineHostAccess(runtime, TABLE, scratch)) {
+            try (var host = new EngineHostAccess(runtime, TABLE, scratch, null)) {
                 host.runNft("add table ip " + TABLE + "\n");
                 assertThat(local.run(List.of("nft", "list", "table", "ip", TABLE))).isTrue();
                 assertThat(host.run(List.of("iptables", "-S"))).isTrue();

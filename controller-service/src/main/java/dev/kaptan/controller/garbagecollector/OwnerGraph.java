@@ -144,13 +144,4 @@ final class OwnerGraph {
             lock.unlock();
         }
     }
-
-    int size() {
-        lock.lock();
-        try {
-            return items.size();
-        } finally {
-            lock.unlock();
-        }
-    }
 }

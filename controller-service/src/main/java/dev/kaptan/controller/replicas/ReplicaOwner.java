@@ -1,6 +1,5 @@
 package dev.kaptan.controller.replicas;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -25,14 +24,6 @@ record ReplicaOwner(
         Objects.requireNonNull(object, "object");
         Objects.requireNonNull(selector, "selector");
         Objects.requireNonNull(template, "template");
-    }
-
-    ObjectKey key() {
-        return ObjectKey.of(object);
-    }
-
-    String uid() {
-        return object.getMetadata().getUid();
     }
 
     boolean terminating() {

@@ -40,8 +40,4 @@ public record NodeDescription(
     public String zone() {
         return labels.getOrDefault("topology.kubernetes.io/zone", "");
     }
-
-    public long allocatable(String extended) {
-        return allocatable.extended(extended);
-    }
 }

@@ -9,8 +9,6 @@ import java.util.Set;
 /** A label selector. All requirements must match, and an empty selector matches everything. */
 public record PodSelector(List<SelectorRequirement> requirements) {
 
-    public static final PodSelector EVERYTHING = new PodSelector(List.of());
-
     /** Matches nothing, because no value is in an empty set. */
     public static final PodSelector NOTHING =
             new PodSelector(

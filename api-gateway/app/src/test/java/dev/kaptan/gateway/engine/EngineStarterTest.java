@@ -31,7 +31,7 @@ class EngineStarterTest {
                 "",
                 "",
                 User.anonymous(),
-                ApiRequest.Body.NONE);
+                () -> new byte[0]);
     }
 
     private static int code(ApiServer server, String path) {

@@ -3,14 +3,11 @@ package dev.kaptan.client.meta;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
 /** Formats and parses the API's two timestamp formats, and adds API durations to them. */
 public final class ApiTimestamps {
-    private static final DateTimeFormatter MICRO =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private static final long THOUSAND_YEARS = 31_556_952_000L;
 
@@ -19,11 +16,6 @@ public final class ApiTimestamps {
     /** {@code metav1.Time}: RFC 3339 in whole seconds. */
     public static String seconds(Instant instant) {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    /** {@code metav1.MicroTime}: RFC 3339 with six digits. */
-    public static String micros(Instant instant) {
-        return MICRO.format(instant);
     }
 
     /** Adds seconds to a time, capped at 1,000 years because the API accepts any number. */

@@ -23,11 +23,6 @@ public record Condition(
         Objects.requireNonNull(status, "status");
     }
 
-    /** Returns whether the status is {@code True}. */
-    public boolean isTrue() {
-        return status.equals("True");
-    }
-
     /** Returns the condition of the given type, or null. */
     public static @Nullable Condition find(List<Condition> conditions, String type) {
         for (var condition : conditions) {

@@ -43,11 +43,6 @@ public final class ControllerFactory implements AutoCloseable {
         return new Controller<>(name, workers, queue, reconciler, metrics);
     }
 
-    /** Creates a queue without workers, for a component that consumes the keys itself. */
-    public <K> WorkQueue<K> queue(String name, Backoff backoff) {
-        return new WorkQueue<>(backoff, delayer, clock, new WorkQueueMetrics(registry, name));
-    }
-
     /** Returns the timer's clock, which measures durations and not the time of day. */
     public InstantSource monotonicClock() {
         return clock;

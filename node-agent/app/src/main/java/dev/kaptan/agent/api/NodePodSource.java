@@ -29,11 +29,6 @@ public final class NodePodSource implements PodSource {
     private final StaticPodSource staticPods;
     private final UnaryOperator<Pod> view;
 
-    /** Creates a source that returns the Pods unchanged. */
-    public NodePodSource(Informer<Pod> informer, StaticPodSource staticPods) {
-        this(informer, staticPods, UnaryOperator.identity());
-    }
-
     /**
      * @param view transforms each Pod for the agent; must keep its metadata and status
      */

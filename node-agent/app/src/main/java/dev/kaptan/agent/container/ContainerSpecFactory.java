@@ -39,15 +39,7 @@ public final class ContainerSpecFactory {
      * @param mounts the container's {@code volumeMounts} first, in their order
      */
     public record InstanceConfig(
-            int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {
-        /**
-         * Creates the settings for a Pod whose containers have never all been restarted together.
-         */
-        public InstanceConfig(
-                int attempt, Image image, Map<String, String> env, List<Mount> mounts) {
-            this(attempt, 0, image, env, mounts);
-        }
-    }
+            int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {}
 
     public ContainerSpec of(Pod pod, PodContainer container, InstanceConfig instanceConfig) {
         var spec = container.spec();

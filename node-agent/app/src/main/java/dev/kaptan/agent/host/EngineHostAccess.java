@@ -45,11 +45,6 @@ public final class EngineHostAccess implements HostAccess, AutoCloseable {
     private final PodIdentity identity;
     private @Nullable String container;
 
-    /** Creates an instance that uses only the host's own programs. */
-    public EngineHostAccess(ContainerRuntime runtime, String name, Path scratch) {
-        this(runtime, name, scratch, null);
-    }
-
     /**
      * @param name distinguishes clusters that share an engine
      * @param scratch a directory that the engine sees at the same path

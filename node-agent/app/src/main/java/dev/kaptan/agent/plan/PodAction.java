@@ -43,12 +43,7 @@ public sealed interface PodAction {
      *
      * @param round how often all containers of the Pod were restarted together
      */
-    record StartContainer(String container, int attempt, int round) implements PodAction {
-        /** Creates the action for a first start or an individual restart. */
-        StartContainer(String container, int attempt) {
-            this(container, attempt, 0);
-        }
-    }
+    record StartContainer(String container, int attempt, int round) implements PodAction {}
 
     /** Applies the CPU and memory from the Pod spec to a running container. */
     record ResizeContainer(Container container) implements PodAction {}

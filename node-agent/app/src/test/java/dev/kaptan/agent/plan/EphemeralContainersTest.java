@@ -36,7 +36,8 @@ class EphemeralContainersTest {
         var podRuntime = new FakePodRuntime(POD).sandbox(0, true).running("a", 0);
         assertThat(steps(podRuntime))
                 .containsExactly(
-                        new PodAction.PrepareVolumes(), new PodAction.StartContainer("debug", 0));
+                        new PodAction.PrepareVolumes(),
+                        new PodAction.StartContainer("debug", 0, 0));
         podRuntime.exited("debug", 0, 1);
         assertThat(steps(podRuntime)).isEmpty();
     }
@@ -44,7 +45,7 @@ class EphemeralContainersTest {
     @Test
     void waitsForTheSandbox() {
         assertThat(steps(new FakePodRuntime(POD)))
-                .doesNotContain(new PodAction.StartContainer("debug", 0));
+                .doesNotContain(new PodAction.StartContainer("debug", 0, 0));
     }
 
     @Test

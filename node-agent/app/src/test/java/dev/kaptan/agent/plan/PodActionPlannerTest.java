@@ -42,8 +42,8 @@ class PodActionPlannerTest {
                 .containsExactly(
                         new PodAction.PrepareVolumes(),
                         new PodAction.CreateSandbox(0),
-                        new PodAction.StartContainer("a", 0),
-                        new PodAction.StartContainer("b", 0));
+                        new PodAction.StartContainer("a", 0, 0),
+                        new PodAction.StartContainer("b", 0, 0));
     }
 
     @Test
@@ -58,30 +58,31 @@ class PodActionPlannerTest {
         var pod = withInits(pod("Always", container("a")), container("i1"), container("i2"));
         var podRuntime = new FakePodRuntime(pod);
         assertThat(steps(podRuntime))
-                .endsWith(new PodAction.CreateSandbox(0), new PodAction.StartContainer("i1", 0));
+                .endsWith(new PodAction.CreateSandbox(0), new PodAction.StartContainer("i1", 0, 0));
         podRuntime.sandbox(0, true).running("i1", 0);
         assertThat(steps(podRuntime)).isEmpty();
         var next = new FakePodRuntime(pod).sandbox(0, true).exited("i1", 0, 0);
         assertThat(steps(next))
                 .containsExactly(
-                        new PodAction.PrepareVolumes(), new PodAction.StartContainer("i2", 0));
+                        new PodAction.PrepareVolumes(), new PodAction.StartContainer("i2", 0, 0));
         next.exited("i2", 0, 0);
-        assertThat(steps(next)).contains(new PodAction.StartContainer("a", 0));
+        assertThat(steps(next)).contains(new PodAction.StartContainer("a", 0, 0));
     }
 
     @Test
     void startsASidecarBeforeLaterContainersAndKeepsItRunning() {
         var pod = withInits(pod("Always", container("a")), sidecar("s"), container("i"));
-        assertThat(steps(new FakePodRuntime(pod))).contains(new PodAction.StartContainer("s", 0));
+        assertThat(steps(new FakePodRuntime(pod)))
+                .contains(new PodAction.StartContainer("s", 0, 0));
         var started = new FakePodRuntime(pod).sandbox(0, true).running("s", 0);
-        assertThat(steps(started)).contains(new PodAction.StartContainer("i", 0));
+        assertThat(steps(started)).contains(new PodAction.StartContainer("i", 0, 0));
         var crashed =
                 new FakePodRuntime(pod)
                         .sandbox(0, true)
                         .exited("i", 0, 0)
                         .running("a", 0)
                         .exited("s", 0, 0);
-        assertThat(steps(crashed)).contains(new PodAction.StartContainer("s", 1));
+        assertThat(steps(crashed)).contains(new PodAction.StartContainer("s", 1, 0));
     }
 
     @Test
@@ -97,12 +98,12 @@ class PodActionPlannerTest {
                 new FakePodRuntime(pod("Always", container("a")))
                         .sandbox(0, true)
                         .exited("a", 0, 0);
-        assertThat(steps(always)).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps(always)).contains(new PodAction.StartContainer("a", 1, 0));
         var onFailure =
                 new FakePodRuntime(pod("OnFailure", container("a")))
                         .sandbox(0, true)
                         .exited("a", 0, 3);
-        assertThat(steps(onFailure)).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps(onFailure)).contains(new PodAction.StartContainer("a", 1, 0));
         var done =
                 new FakePodRuntime(pod("OnFailure", container("a")))
                         .sandbox(0, true)
@@ -148,7 +149,7 @@ class PodActionPlannerTest {
                                 assertThat(podAction).isEqualTo(new PodAction.CreateSandbox(1)),
                         podAction ->
                                 assertThat(podAction)
-                                        .isEqualTo(new PodAction.StartContainer("a", 1)));
+                                        .isEqualTo(new PodAction.StartContainer("a", 1, 0)));
     }
 
     @Test
@@ -156,7 +157,7 @@ class PodActionPlannerTest {
         var podRuntime =
                 new FakePodRuntime(pod("Never", container("a"))).sandbox(0, true).running("a", 0);
         podRuntime.pod.getSpec().getContainers().getFirst().setImage("busybox:2");
-        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1, 0));
         assertThat(killMessage(podRuntime))
                 .isEqualTo("Container a definition changed, will be" + " restarted");
     }
@@ -169,7 +170,7 @@ class PodActionPlannerTest {
         podRuntime.health.put(
                 podRuntime.containers.getFirst().id(),
                 ProbeResults.UNPROBED.withLiveness(ProbeResults.ProbeResult.FAILURE));
-        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1, 0));
         assertThat(killMessage(podRuntime))
                 .isEqualTo("Container a failed liveness probe, will be" + " restarted");
     }

@@ -67,7 +67,7 @@ class ResizePlansTest {
         var podRuntime = running(desired);
         setCurrentSize(podRuntime, 0, "limits.memory=1Gi");
         var steps = PodActionPlanner.plan(podRuntime.view()).steps();
-        assertThat(steps).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps).contains(new PodAction.StartContainer("a", 1, 0));
         assertThat(steps)
                 .filteredOn(PodAction.KillContainers.class::isInstance)
                 .singleElement()

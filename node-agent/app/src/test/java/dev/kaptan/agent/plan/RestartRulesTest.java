@@ -51,7 +51,7 @@ class RestartRulesTest {
         var pod = TestPods.pod("Never", container("a", "Always"), container("b", "OnFailure"));
         var podRuntime =
                 new FakePodRuntime(pod).sandbox(0, true).exited("a", 0, 0).exited("b", 0, 0);
-        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1)).hasSize(2);
+        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("a", 1, 0)).hasSize(2);
         assertThat(status(podRuntime).getPhase()).isEqualTo("Running");
     }
 
@@ -59,7 +59,8 @@ class RestartRulesTest {
     void firstMatchingRuleOverridesThePolicy() {
         var retried = with(container("a", "Never"), "Restart", "In", 42);
         var once = new FakePodRuntime(TestPods.pod("Always", retried)).sandbox(0, true);
-        assertThat(steps(once.exited("a", 0, 42))).contains(new PodAction.StartContainer("a", 1));
+        assertThat(steps(once.exited("a", 0, 42)))
+                .contains(new PodAction.StartContainer("a", 1, 0));
         assertThat(status(once).getPhase()).isEqualTo("Running");
         var other =
                 new FakePodRuntime(TestPods.pod("Always", retried))
@@ -80,7 +81,7 @@ class RestartRulesTest {
         var init = with(container("i", "Never"), "Restart", "In", 7);
         var pod = TestPods.withInits(TestPods.pod("Never", TestPods.container("a")), init);
         var podRuntime = new FakePodRuntime(pod).sandbox(0, true).exited("i", 0, 7);
-        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("i", 1));
+        assertThat(steps(podRuntime)).contains(new PodAction.StartContainer("i", 1, 0));
         assertThat(status(podRuntime).getPhase()).isEqualTo("Pending");
     }
 

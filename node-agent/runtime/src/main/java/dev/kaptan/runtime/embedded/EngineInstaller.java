@@ -4,16 +4,20 @@ import dev.kaptan.runtime.host.FileTrees;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds or installs the engine's programs: from their directory, the configured archives, the host,
- * or its package mirror. The directory is created atomically.
+ * Finds or installs the engine's programs: from their directory, the host, or its package mirror.
+ * The directory is created atomically.
  */
 final class EngineInstaller {
 
     private static final long NEEDED_BYTES = 200L << 20;
+
+    /** Downloads the programs and unpacks them into the scratch directory. */
+    interface ProgramSource {
+        void unpack(Path downloads, Path scratch) throws IOException;
+    }
 
     private final EngineSettings settings;
     private final Consumer<String> progress;
@@ -25,28 +29,29 @@ final class EngineInstaller {
 
     EngineBinaries programs() {
         return EngineBinaries.below(settings.programs())
-                .or(this::installed)
+                .or(EngineBinaries::installed)
                 .orElseGet(this::install);
     }
 
-    private Optional<EngineBinaries> installed() {
-        return settings.archives().isEmpty() ? EngineBinaries.installed() : Optional.empty();
-    }
-
     private EngineBinaries install() {
-        if (settings.archives().isEmpty() && !AptPackageFetcher.available()) {
+        if (!AptPackageFetcher.available()) {
             throw EngineSetupErrors.unavailable(
                     "there is no container engine: install Docker; or containerd, runc, the CNI"
                             + " plugins and iptables, which Kaptan runs by itself");
         }
+        return install((fetched, scratch) ->
+                new AptPackageFetcher(fetched, progress).unpackInto(scratch, settings.programs()));
+    }
+
+    EngineBinaries install(ProgramSource source) {
         try {
-            return unpack(settings.programs());
+            return unpack(source, settings.programs());
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.programs());
         }
     }
 
-    private EngineBinaries unpack(Path target) throws IOException {
+    private EngineBinaries unpack(ProgramSource source, Path target) throws IOException {
         var directory = new PackageDirectory(target);
         var scratch = directory.stage();
         var fetched = directory.downloads();
@@ -55,12 +60,7 @@ final class EngineInstaller {
             throw EngineSetupErrors.diskFull(target);
         }
         try {
-            if (settings.archives().isEmpty()) {
-                new AptPackageFetcher(fetched, progress).unpackInto(scratch, target);
-            } else {
-                new ReleaseArchiveFetcher(settings.archives(), fetched, progress)
-                        .unpackInto(scratch, target);
-            }
+            source.unpack(fetched, scratch);
             directory.swap();
         } finally {
             FileTrees.delete(scratch);

@@ -9,16 +9,13 @@ import java.util.List;
  * @param directory holds all of the engine's data; one engine per directory
  * @param programs the directory with the engine's programs, populated if they are missing. Several
  *     engines may share it
- * @param archives the sources of the programs; empty to use the host's programs or packages
  * @param nodes the nodes that use the engine, each through a runtime handler with its name
  */
-public record EngineSettings(
-        Path directory, Path programs, List<ReleaseArchive> archives, List<String> nodes) {
+public record EngineSettings(Path directory, Path programs, List<String> nodes) {
 
     public EngineSettings {
         directory = directory.toAbsolutePath().normalize();
         programs = programs.toAbsolutePath().normalize();
-        archives = List.copyOf(archives);
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("nodes must name at least one node");
@@ -28,16 +25,11 @@ public record EngineSettings(
     /** Returns the default settings, with the programs inside the directory. */
     public static EngineSettings of(Path directory, List<String> nodes) {
         return new EngineSettings(
-                directory, directory.resolve(EngineDirectoryLayout.PROGRAMS), List.of(), nodes);
+                directory, directory.resolve(EngineDirectoryLayout.PROGRAMS), nodes);
     }
 
     /** Returns a copy with a programs directory that survives the engine's removal. */
     public EngineSettings withPrograms(Path other) {
-        return new EngineSettings(directory, other, archives, nodes);
-    }
-
-    /** Returns a copy that takes the programs from archives. */
-    public EngineSettings withArchives(List<ReleaseArchive> others) {
-        return new EngineSettings(directory, programs, others, nodes);
+        return new EngineSettings(directory, other, nodes);
     }
 }

@@ -27,17 +27,6 @@ final class EngineSetupErrors {
                                 .formatted(packages.description(), apt.reason()));
     }
 
-    static ContainerRuntimeException notFetched(
-            ReleaseArchive archive, IOException e, Path directory) {
-        return isDiskFull(e)
-                ? diskFull(directory)
-                : ContainerRuntimeException.of(
-                        Kind.ENGINE_UNAVAILABLE,
-                        "the container engine cannot be fetched from %s: %s"
-                                .formatted(archive.address(), describe(e)),
-                        e);
-    }
-
     static void requireUnpacked(ProcessResult unpacking, Path directory) {
         if (!unpacking.succeeded()) {
             throw isDiskFull(unpacking)

@@ -20,16 +20,21 @@ public final class EngineSupervisor implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY = Duration.ofSeconds(15);
 
+    /** One attempt to start the engine. */
+    interface StartAttempt {
+        void run() throws InterruptedException;
+    }
+
     private final EmbeddedEngine engine;
-    private final Consumer<String> progress;
+    private final StartAttempt attempt;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final Duration retry;
     private final Thread thread;
     private String lastFailure = "";
 
-    private EngineSupervisor(EmbeddedEngine engine, Consumer<String> progress, Duration retry) {
+    private EngineSupervisor(EmbeddedEngine engine, StartAttempt attempt, Duration retry) {
         this.engine = engine;
-        this.progress = progress;
+        this.attempt = attempt;
         this.retry = retry;
         this.thread = Thread.ofVirtual().name("engine-keeper").unstarted(this::supervise);
     }
@@ -40,15 +45,15 @@ public final class EngineSupervisor implements AutoCloseable {
      * @param progress receives a message for each slow step
      */
     public static EngineSupervisor start(EmbeddedEngine engine, Consumer<String> progress) {
-        return start(engine, progress, RETRY);
+        Consumer<String> publish = engine::publishWaitReason;
+        return start(engine, () -> engine.start(publish.andThen(progress)), RETRY);
     }
 
     /**
      * @param retry the delay after a failed attempt
      */
-    static EngineSupervisor start(
-            EmbeddedEngine engine, Consumer<String> progress, Duration retry) {
-        var keeper = new EngineSupervisor(engine, progress, retry);
+    static EngineSupervisor start(EmbeddedEngine engine, StartAttempt attempt, Duration retry) {
+        var keeper = new EngineSupervisor(engine, attempt, retry);
         keeper.thread.start();
         return keeper;
     }
@@ -73,7 +78,7 @@ public final class EngineSupervisor implements AutoCloseable {
             LOG.warn("The container engine has exited: restarting it");
         }
         try {
-            engine.start(this::reportProgress);
+            attempt.run();
             engine.publishWaitReason("");
             lastFailure = "";
             return true;
@@ -85,11 +90,6 @@ public final class EngineSupervisor implements AutoCloseable {
             reportFailure(unexpected.toString());
             return false;
         }
-    }
-
-    private void reportProgress(String step) {
-        engine.publishWaitReason(step);
-        progress.accept(step);
     }
 
     /** Logs a repeated failure only once. */

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import dev.kaptan.service.Sha256;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,11 +42,8 @@ record RegistryEnvironment(Map<String, String> values) {
         if (values.isEmpty()) {
             return "";
         }
-        var digest =
-                ReleaseArchiveFetcher.sha256()
-                        .digest(values.toString().getBytes(StandardCharsets.UTF_8));
         return "# of the variables for proxies and authorities: "
-                + HexFormat.of().formatHex(digest).substring(0, DIGITS)
+                + Sha256.hex(values.toString()).substring(0, DIGITS)
                 + "\n";
     }
 }

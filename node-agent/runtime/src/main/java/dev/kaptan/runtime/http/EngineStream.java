@@ -2,8 +2,6 @@ package dev.kaptan.runtime.http;
 
 import dev.kaptan.service.httpclient.Http1Response;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.InputStream;
 import java.io.OutputStream;
 
@@ -28,10 +26,6 @@ public final class EngineStream implements AutoCloseable {
      */
     public OutputStream out() {
         return connection.out();
-    }
-
-    public @Nullable String header(String name) {
-        return response.header(name);
     }
 
     /** Wakes a blocked reader, which then fails. Idempotent. */

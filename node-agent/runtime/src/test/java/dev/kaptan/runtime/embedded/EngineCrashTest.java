@@ -68,7 +68,9 @@ class EngineCrashTest {
         var listener = Files.writeString(directory.resolve("Listener.java"), LISTENER);
         var java = Path.of(System.getProperty("java.home"), "bin/java");
         programs.write("containerd", "exec '%s' '%s' \"$@\"".formatted(java, listener));
-        try (var keeper = EngineSupervisor.start(engine, step -> {}, Duration.ofMillis(100))) {
+        try (var keeper =
+                EngineSupervisor.start(
+                        engine, () -> engine.start(step -> {}), Duration.ofMillis(100))) {
             keeper.awaitFirstAttempt();
             var first = process.find().orElseThrow();
             first.destroyForcibly();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,14 +19,11 @@ class EngineSupervisorTest {
     @Test
     void retriesAndReportsAnyFailure() throws Exception {
         var attempts = new CountDownLatch(3);
-        var archive = new ReleaseArchive(URI.create("file:///none/engine.tar"), "0".repeat(64));
-        var engine =
-                new EmbeddedEngine(
-                        EngineSettings.of(directory, List.of("a")).withArchives(List.of(archive)));
+        var engine = new EmbeddedEngine(EngineSettings.of(directory, List.of("a")));
         try (var keeper =
                 EngineSupervisor.start(
                         engine,
-                        step -> {
+                        () -> {
                             attempts.countDown();
                             throw new IllegalStateException("unexpected");
                         },

@@ -24,10 +24,6 @@ public final class Reinvocation {
         requested = true;
     }
 
-    public boolean isRequested() {
-        return requested;
-    }
-
     /** Starts the second round if one is due, and returns whether it did. */
     boolean begin() {
         reinvoking = requested && !reinvoking;

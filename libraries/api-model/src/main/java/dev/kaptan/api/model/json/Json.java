@@ -38,7 +38,6 @@ public final class Json {
     private static final ObjectReader STRICT =
             READER.with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
     private static final ObjectWriter WRITER = MAPPER.writer();
-    private static final ObjectWriter PRETTY = MAPPER.writerWithDefaultPrettyPrinter();
 
     /** The maximum number of nesting levels that lists, tables and reviews add around an object. */
     private static final int MAX_WRAPPER_DEPTH = 10;
@@ -127,11 +126,6 @@ public final class Json {
         throw new MalformedBodyException("the document is not a JSON object", 0);
     }
 
-    /** Returns the paths of fields that occur more than once in the same object. */
-    public static List<String> duplicateFields(byte[] json) {
-        return flaggedFields(json, Set.of()).stream().map(FlaggedField::path).toList();
-    }
-
     /**
      * A field to report to the user.
      *
@@ -167,11 +161,6 @@ public final class Json {
         } catch (JacksonException e) {
             throw MalformedBodyException.of("exceeded max depth");
         }
-    }
-
-    /** Serializes a tree as indented, human-readable JSON. */
-    public static String pretty(JsonNode tree) {
-        return PRETTY.writeValueAsString(tree);
     }
 
     public static ObjectNode object() {

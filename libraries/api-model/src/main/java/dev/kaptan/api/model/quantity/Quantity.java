@@ -59,11 +59,6 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(BigDecimal.valueOf(amount), Notation.DECIMAL_SI);
     }
 
-    /** Creates a quantity from milli-units, as used for CPU. */
-    public static Quantity ofMilli(long amount) {
-        return new Quantity(BigDecimal.valueOf(amount, 3), Notation.DECIMAL_SI);
-    }
-
     public Quantity plus(Quantity other) {
         return new Quantity(
                 amount.add(other.amount), amount.signum() == 0 ? other.notation : notation);

@@ -52,11 +52,6 @@ public final class Schema {
         return SchemaReader.withoutReferences().read(openApi);
     }
 
-    /** Returns a schema that accepts any object unchanged. */
-    public static Schema anyObject() {
-        return new Schema(SchemaAttributes.anyObject(), null);
-    }
-
     /**
      * Returns the attributes of the referenced schema, or this schema's own if it is not a
      * reference.
@@ -163,13 +158,5 @@ public final class Schema {
     /** Returns whether server-side apply replaces this map or object as a whole. */
     public boolean atomicMap() {
         return attributes.atomicMap() || target().atomicMap();
-    }
-
-    /**
-     * Returns a copy of the schema's value constraints, such as minimum and pattern, as they were
-     * written.
-     */
-    public ObjectNode constraints() {
-        return target().constraints().deepCopy();
     }
 }

@@ -6,8 +6,6 @@ import dev.kaptan.api.model.schema.Schema.ValueType;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,8 +31,7 @@ record SchemaAttributes(
         Set<String> patchStrategies,
         String patchMergeKey,
         boolean atomicMap,
-        Set<String> omittedWhenEmpty,
-        ObjectNode constraints) {
+        Set<String> omittedWhenEmpty) {
 
     SchemaAttributes {
         properties =
@@ -46,27 +43,5 @@ record SchemaAttributes(
         listMapKeys = List.copyOf(listMapKeys);
         patchStrategies = Set.copyOf(patchStrategies);
         omittedWhenEmpty = Set.copyOf(omittedWhenEmpty);
-    }
-
-    static SchemaAttributes anyObject() {
-        return new SchemaAttributes(
-                ValueType.OBJECT,
-                "",
-                "",
-                Map.of(),
-                null,
-                null,
-                List.of(),
-                List.of(),
-                null,
-                false,
-                true,
-                ListType.ATOMIC,
-                List.of(),
-                Set.of(),
-                "",
-                false,
-                Set.of(),
-                JsonNodeFactory.instance.objectNode());
     }
 }

@@ -12,13 +12,6 @@ public final class SchemaDefaulting {
 
     private SchemaDefaulting() {}
 
-    /** Returns a copy of {@code tree} with all defaults applied. */
-    public static ObjectNode defaulted(ObjectNode tree, Schema schema) {
-        ObjectNode copy = tree.deepCopy();
-        apply(copy, schema);
-        return copy;
-    }
-
     /**
      * Applies all defaults to {@code tree} in place. A missing or null field gets its default,
      * which is then defaulted recursively.

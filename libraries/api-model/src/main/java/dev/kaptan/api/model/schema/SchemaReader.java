@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,30 +16,6 @@ import java.util.function.Function;
 
 /** Parses schemas from their OpenAPI JSON. */
 public final class SchemaReader {
-
-    private static final List<String> CONSTRAINTS =
-            List.of(
-                    "minimum",
-                    "maximum",
-                    "exclusiveMinimum",
-                    "exclusiveMaximum",
-                    "multipleOf",
-                    "minLength",
-                    "maxLength",
-                    "pattern",
-                    "minItems",
-                    "maxItems",
-                    "uniqueItems",
-                    "minProperties",
-                    "maxProperties",
-                    "nullable",
-                    "x-kubernetes-validations");
-
-    /**
-     * Shared, because almost none of the thousands of schemas have constraints. Never exposed for
-     * modification.
-     */
-    private static final ObjectNode UNCONSTRAINED = JsonNodeFactory.instance.objectNode();
 
     private final Function<String, Schema> definitions;
 
@@ -96,8 +71,7 @@ public final class SchemaReader {
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
                 json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(strings(json.path(Schema.OMITTED_WHEN_EMPTY))),
-                constraints(json));
+                Set.copyOf(strings(json.path(Schema.OMITTED_WHEN_EMPTY))));
     }
 
     private Map<String, Schema> properties(JsonNode json) {
@@ -139,18 +113,5 @@ public final class SchemaReader {
 
     private static List<String> strings(JsonNode array) {
         return array.valueStream().map(node -> node.asString("")).toList();
-    }
-
-    private static ObjectNode constraints(JsonNode json) {
-        if (CONSTRAINTS.stream().noneMatch(json::has)) {
-            return UNCONSTRAINED;
-        }
-        ObjectNode found = JsonNodeFactory.instance.objectNode();
-        for (String name : CONSTRAINTS) {
-            if (json.has(name)) {
-                found.set(name, json.get(name));
-            }
-        }
-        return found;
     }
 }

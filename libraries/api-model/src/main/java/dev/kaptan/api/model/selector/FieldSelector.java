@@ -127,10 +127,6 @@ public record FieldSelector(List<Requirement> requirements) {
         return new FieldSelector(all);
     }
 
-    public boolean matchesEverything() {
-        return requirements.isEmpty();
-    }
-
     public boolean matches(ObjectNode object, Kind kind) {
         for (Requirement requirement : requirements) {
             SelectableField field = kind.selectableField(requirement.field());

@@ -217,21 +217,6 @@ public final class ApiException extends RuntimeException {
         }
     }
 
-    /**
-     * Creates the 405 error for a verb that the resource does not support, such as {@code update}
-     * on {@code bindings}.
-     */
-    public static ApiException methodNotSupported(String group, String resource, String action) {
-        return failure(
-                405,
-                "MethodNotAllowed",
-                action
-                        + " is not supported on resources of kind \""
-                        + qualified(group, resource)
-                        + "\"",
-                Details.of(group, resource, "", List.of()));
-    }
-
     /** Creates the 405 error for an HTTP method that the path does not support. */
     public static ApiException methodNotAllowed() {
         return failure(

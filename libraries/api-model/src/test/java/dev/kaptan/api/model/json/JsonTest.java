@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 class JsonTest {
 
@@ -39,7 +40,8 @@ class JsonTest {
         byte[] json =
                 "{\"a\":1,\"b\":[{\"x\":1},{\"x\":1,\"x\":2}],\"a\":{\"a\":0}}"
                         .getBytes(StandardCharsets.UTF_8);
-        assertThat(Json.duplicateFields(json)).containsExactly("b[1].x", "a");
+        assertThat(Json.flaggedFields(json, Set.of()).stream().map(Json.FlaggedField::path))
+                .containsExactly("b[1].x", "a");
         assertThat(Json.parseObject(json).path("a").isObject()).as("the last one counts").isTrue();
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.GoldenFiles;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class OpenApiDocumentsTest {
     void matchesTheGoldenFileForASmallGroup() throws IOException {
         GoldenFiles.check(
                 "openapi/v3-coordination.json",
-                Json.pretty(FragmentJoiner.tree(documents.v3("apis/coordination.k8s.io/v1"))));
+                FragmentJoiner.tree(documents.v3("apis/coordination.k8s.io/v1")).toPrettyString());
     }
 
     @Test

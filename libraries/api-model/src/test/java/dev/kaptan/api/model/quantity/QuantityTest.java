@@ -111,9 +111,9 @@ class QuantityTest {
         var random = new SplittableRandom(info.getCurrentRepetition());
         long a = random.nextLong(1_000_000_000L);
         long b = random.nextLong(1_000_000_000L);
-        Quantity sum = Quantity.ofMilli(a).plus(Quantity.ofMilli(b));
+        Quantity sum = Quantity.parse(a + "m").plus(Quantity.parse(b + "m"));
         assertThat(sum.milliValue()).as("seed %d", info.getCurrentRepetition()).isEqualTo(a + b);
         assertThat(Quantity.parse(sum.toString())).isEqualTo(sum);
-        assertThat(sum.minus(Quantity.ofMilli(b))).isEqualTo(Quantity.ofMilli(a));
+        assertThat(sum.minus(Quantity.parse(b + "m"))).isEqualTo(Quantity.parse(a + "m"));
     }
 }

@@ -3,7 +3,6 @@ package dev.kaptan.api.model.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.GoldenFiles;
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException.DeniedAccess;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -64,9 +63,6 @@ class StatusTest {
                                     "no rule")),
                     new Sample(
                             "pathDenied", ApiException.pathDenied("jane", "get", "/metrics", "")),
-                    new Sample(
-                            "methodNotSupported",
-                            ApiException.methodNotSupported("", "bindings", "update")),
                     new Sample("methodNotAllowed", ApiException.methodNotAllowed()),
                     new Sample(
                             "notAcceptable",
@@ -100,7 +96,8 @@ class StatusTest {
 
     private static void check(Sample sample) throws IOException {
         GoldenFiles.check(
-                "status/" + sample.name() + ".json", Json.pretty(sample.error().status().toJson()));
+                "status/" + sample.name() + ".json",
+                sample.error().status().toJson().toPrettyString());
     }
 
     @Test

@@ -56,7 +56,8 @@ class ContainerResolverTest {
         pods =
                 new NodePodSource(
                         informers.of(WatchedResource.of(Pod.class, "spec.nodeName=" + NODE)),
-                        new StaticPodSource(Path.of("none"), NODE, uid -> false));
+                        new StaticPodSource(Path.of("none"), NODE, uid -> false),
+                        pod -> pod);
         var runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
@@ -134,7 +135,8 @@ class ContainerResolverTest {
         var specs = new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none")));
         var image = Objects.requireNonNull(runtime.image("busybox:1.36"));
         for (int attempt = 0; attempt < 2; attempt++) {
-            var run = new ContainerSpecFactory.InstanceConfig(attempt, image, Map.of(), List.of());
+            var run =
+                    new ContainerSpecFactory.InstanceConfig(attempt, 0, image, Map.of(), List.of());
             runtime.startContainer(
                     runtime.createContainer(
                             sandbox,

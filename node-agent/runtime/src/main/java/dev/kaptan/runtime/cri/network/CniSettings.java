@@ -28,12 +28,6 @@ public sealed interface CniSettings {
             Path iptables)
             implements CniSettings {
 
-        /** Creates settings that use the host's iptables. */
-        public Bridge(
-                Path configDirectory, Path addressDirectory, String bridge, Ipv4Cidr clusterCidr) {
-            this(configDirectory, addressDirectory, bridge, clusterCidr, Path.of("iptables"));
-        }
-
         public Bridge {
             requireNonNull(configDirectory, "configDirectory");
             requireNonNull(addressDirectory, "addressDirectory");

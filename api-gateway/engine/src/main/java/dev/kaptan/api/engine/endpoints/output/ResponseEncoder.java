@@ -8,7 +8,6 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
-import dev.kaptan.api.model.status.Status;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -82,10 +81,6 @@ public final class ResponseEncoder {
                     case PROTOBUF -> ProtobufResponses.document(tree);
                 };
         return document(code, format.syntax(), Content.of(bytes), warnings);
-    }
-
-    public static Document status(Status status, OutputFormat format) {
-        return tree(status.code(), status.toJson(), format, List.of());
     }
 
     /**

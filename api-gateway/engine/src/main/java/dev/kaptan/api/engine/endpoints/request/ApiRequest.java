@@ -30,7 +30,6 @@ public record ApiRequest(
     /** The request's body, read at most once and only by verbs that have one. */
     @FunctionalInterface
     public interface Body {
-        Body NONE = () -> new byte[0];
 
         /**
          * Reads the whole body.
