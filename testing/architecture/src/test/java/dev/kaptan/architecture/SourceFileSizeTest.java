@@ -33,6 +33,18 @@ class SourceFileSizeTest {
                 .isLessThanOrEqualTo(files.size());
     }
 
+    /** See docs/adr/0056. The margin over the present size is for fixes. */
+    @Test
+    void theAssemblerForBuiltInImagesDoesNotGrow() throws IOException {
+        var files =
+                SourceTree.mainFiles().stream()
+                        .filter(file -> file.getParent().endsWith("runtime/builtin"))
+                        .toList();
+        assertThat(files).hasSizeBetween(1, 12);
+        assertThat(files.stream().mapToInt(SourceFileSizeTest::lines).sum())
+                .isLessThanOrEqualTo(1080);
+    }
+
     private static int lines(Path file) {
         try (var lines = Files.lines(file)) {
             return (int) lines.count();
