@@ -1,5 +1,6 @@
 package dev.kaptan.cli.join;
 
+import dev.kaptan.service.RootCause;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.tls.CaBundleSslContexts;
@@ -95,17 +96,9 @@ public record TokenDiscovery(URI server, BootstrapToken token, CaCertHash hash) 
         } catch (IOException e) {
             throw new JoinException(
                     "%s does not respond (%s): check the address, and whether the cluster was started"
-                                    .formatted(server, rootCauseMessage(e))
+                                    .formatted(server, RootCause.message(e))
                             + " with --apiserver-advertise-address",
                     e);
         }
-    }
-
-    private static String rootCauseMessage(Throwable failure) {
-        var cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 }

@@ -4,24 +4,38 @@ package dev.kaptan.helpers;
 public final class GoStrings {
     private GoStrings() {}
 
-    /** Quotes like Go's {@code %q}, except that non-ASCII characters are never escaped. */
+    /** Quotes a string like Go's {@code %q}. */
     public static String quote(String text) {
         var quoted = new StringBuilder("\"");
-        for (int index = 0; index < text.length(); index++) {
-            char unit = text.charAt(index);
-            switch (unit) {
-                case '\u0007' -> quoted.append("\\a");
-                case '\b' -> quoted.append("\\b");
-                case '\f' -> quoted.append("\\f");
-                case '\n' -> quoted.append("\\n");
-                case '\r' -> quoted.append("\\r");
-                case '\t' -> quoted.append("\\t");
-                case '\u000b' -> quoted.append("\\v");
-                case '\\' -> quoted.append("\\\\");
-                case '"' -> quoted.append("\\\"");
-                default -> quoted.append(unit);
-            }
-        }
+        text.codePoints().forEach(c -> escaped(c, quoted));
         return quoted.append('"').toString();
+    }
+
+    private static void escaped(int c, StringBuilder out) {
+        int known = "\u0007\b\f\n\r\t\u000b\\\"".indexOf(c);
+        if (known >= 0) {
+            out.append('\\').append("abfnrtv\\\"".charAt(known));
+        } else if (c < ' ' || c == 0x7f) {
+            out.append("\\x%02x".formatted(c));
+        } else if (printable(c)) {
+            out.appendCodePoint(c);
+        } else {
+            out.append((c < 0x10000 ? "\\u%04x" : "\\U%08x").formatted(c));
+        }
+    }
+
+    private static boolean printable(int c) {
+        return switch (Character.getType(c)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.PRIVATE_USE,
+                    Character.SURROGATE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR ->
+                    false;
+            case Character.SPACE_SEPARATOR -> c == ' ';
+            default -> true;
+        };
     }
 }

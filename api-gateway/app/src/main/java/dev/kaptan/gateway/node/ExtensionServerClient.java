@@ -3,6 +3,7 @@ package dev.kaptan.gateway.node;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.service.RootCause;
 import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.IOException;
@@ -61,11 +62,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
 
     /** Describes a failure in wording similar to upstream's. */
     static String reason(ExtensionServer server, Exception failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
-            cause = cause.getCause();
-        }
-        String text = String.valueOf(cause.getMessage());
+        String text = RootCause.message(failure);
         if (failure instanceof SSLException) {
             return "tls: failed to verify certificate: " + text;
         }

@@ -2,7 +2,6 @@ package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CostBudget;
-import dev.kaptan.helpers.GoStrings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +59,7 @@ final class StringFunctions {
                 "string.(int) string",
                 "string.(int, int) string");
         library.add("trim", (in, budget) -> trim(text(in[0])), "string.() string");
-        library.add(
-                "strings.quote", (in, budget) -> GoStrings.quote(text(in[0])), "(string) string");
+        library.add("strings.quote", (in, budget) -> quote(text(in[0])), "(string) string");
     }
 
     static String text(Object value) {
@@ -231,5 +229,26 @@ final class StringFunctions {
     /** Matches Unicode white space, like Go's {@code unicode.IsSpace}. */
     private static boolean isSpace(char unit) {
         return unit >= '\t' && unit <= '\r' || unit == '\u0085' || Character.isSpaceChar(unit);
+    }
+
+    /** CEL's {@code strings.quote}, which escapes less than Go's {@code %q}. */
+    private static String quote(String text) {
+        var quoted = new StringBuilder("\"");
+        for (int index = 0; index < text.length(); index++) {
+            char unit = text.charAt(index);
+            switch (unit) {
+                case '\u0007' -> quoted.append("\\a");
+                case '\b' -> quoted.append("\\b");
+                case '\f' -> quoted.append("\\f");
+                case '\n' -> quoted.append("\\n");
+                case '\r' -> quoted.append("\\r");
+                case '\t' -> quoted.append("\\t");
+                case '\u000b' -> quoted.append("\\v");
+                case '\\' -> quoted.append("\\\\");
+                case '"' -> quoted.append("\\\"");
+                default -> quoted.append(unit);
+            }
+        }
+        return quoted.append('"').toString();
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.RuntimeClassResolver;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.helpers.SysctlNames;
 import dev.kaptan.runtime.PortMapping;
 import dev.kaptan.runtime.SandboxSpec;
 
@@ -115,7 +116,7 @@ public final class SandboxSpecFactory {
                 : context.getSysctls().stream()
                         .collect(
                                 Collectors.toMap(
-                                        each -> SysctlAllowlist.normalizeName(each.getName()),
+                                        each -> SysctlNames.normalize(each.getName()),
                                         Sysctl::getValue));
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.container;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.helpers.SysctlNames;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Sysctl;
@@ -44,12 +45,12 @@ public record SysctlAllowlist(List<String> unsafe) {
     private static final String NETWORK_PREFIX = "net.";
 
     public SysctlAllowlist {
-        unsafe = unsafe.stream().map(SysctlAllowlist::normalizeName).toList();
+        unsafe = unsafe.stream().map(SysctlNames::normalize).toList();
     }
 
     /** Returns whether every sysctl that the pattern matches is namespaced per Pod. */
     public static boolean isNamespaced(String pattern) {
-        String name = normalizeName(pattern);
+        String name = SysctlNames.normalize(pattern);
         return name.startsWith(NETWORK_PREFIX) || isIpcSysctl(name);
     }
 
@@ -64,7 +65,7 @@ public record SysctlAllowlist(List<String> unsafe) {
             return null;
         }
         for (Sysctl sysctl : context.getSysctls()) {
-            String rejection = rejectionMessage(normalizeName(sysctl.getName()), pod);
+            String rejection = rejectionMessage(SysctlNames.normalize(sysctl.getName()), pod);
             if (rejection != null) {
                 return "forbidden sysctl: \"" + sysctl.getName() + "\" " + rejection;
             }
@@ -88,17 +89,5 @@ public record SysctlAllowlist(List<String> unsafe) {
         return pattern.endsWith("*")
                 ? name.startsWith(pattern.substring(0, pattern.length() - 1))
                 : name.equals(pattern);
-    }
-
-    /** Converts a slash-separated name, whose parts may contain dots, to the dot-separated form. */
-    static String normalizeName(String name) {
-        int dot = name.indexOf('.');
-        int slash = name.indexOf('/');
-        if (slash < 0 || dot >= 0 && dot < slash) {
-            return name;
-        }
-        var swapped = new StringBuilder();
-        name.chars().forEach(c -> swapped.append(c == '.' ? '/' : c == '/' ? '.' : (char) c));
-        return swapped.toString();
     }
 }

@@ -1,6 +1,5 @@
 package dev.kaptan.agent.image;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
@@ -8,6 +7,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -198,13 +195,7 @@ public final class ImagePullRecords {
                         login.serverAddress(),
                         login.username(),
                         login.password());
-        try {
-            var hash = MessageDigest.getInstance("SHA-256").digest(salted.getBytes(UTF_8));
-            return List.of(
-                    "secret " + credential.secret(), "login " + HexFormat.of().formatHex(hash));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return List.of("secret " + credential.secret(), "login " + Sha256.hex(salted));
     }
 
     private Path record(String imageId) {

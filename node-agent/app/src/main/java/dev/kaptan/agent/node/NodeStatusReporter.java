@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -130,7 +131,7 @@ public final class NodeStatusReporter implements Runnable {
                     : RUNTIME_POLL_INTERVAL;
         } catch (RuntimeException e) {
             if (announced || incomplete >= SILENT_STARTUP_FAILURES) {
-                warnOnce(rootCause(e));
+                warnOnce(RootCause.message(e));
             }
             return RETRY.after(incomplete++);
         }
@@ -142,14 +143,6 @@ public final class NodeStatusReporter implements Runnable {
             LOG.warn("Failed to report the status of node {}: {}", settings.name(), failure);
             lastFailure = failure;
         }
-    }
-
-    private static String rootCause(Throwable failure) {
-        var cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 
     private static @Nullable String podCidr(@Nullable Node node) {

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.staticpod;
 
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
@@ -69,7 +70,7 @@ final class StaticPodParser {
         try {
             object = Serialization.unmarshal(text);
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException(rootCause(e), e);
+            throw new IllegalArgumentException(RootCause.message(e), e);
         }
         if (!(object instanceof Pod pod)
                 || pod.getMetadata() == null
@@ -79,14 +80,6 @@ final class StaticPodParser {
             throw new IllegalArgumentException("it must be a Pod with a name and containers");
         }
         return pod;
-    }
-
-    private static String rootCause(Throwable failure) {
-        var cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
     }
 
     /** Returns all quantities that the agent uses in calculations. */

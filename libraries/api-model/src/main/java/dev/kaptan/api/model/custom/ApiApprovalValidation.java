@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ final class ApiApprovalValidation {
     }
 
     /** An existing CRD without approval may be updated without one. */
-    static void validate(ObjectNode crd, @Nullable ObjectNode old, SchemaFieldErrors fieldErrors) {
+    static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors fieldErrors) {
         String group = Json.text(crd, "spec", "group");
         ApprovalState state = state(crd);
         if (!isProtected(group) || old != null && state(old) == state) {

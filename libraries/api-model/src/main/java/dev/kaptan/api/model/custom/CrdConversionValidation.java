@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -23,7 +23,7 @@ final class CrdConversionValidation {
 
     private CrdConversionValidation() {}
 
-    static void validate(JsonNode conversion, SchemaFieldErrors fieldErrors) {
+    static void validate(JsonNode conversion, FieldErrors fieldErrors) {
         if (!conversion.isObject()) {
             return;
         }
@@ -45,7 +45,7 @@ final class CrdConversionValidation {
         }
     }
 
-    private static void validateClientConfig(JsonNode client, SchemaFieldErrors fieldErrors) {
+    private static void validateClientConfig(JsonNode client, FieldErrors fieldErrors) {
         if (!client.isObject()) {
             fieldErrors.required(CLIENT, "required when strategy is set to Webhook");
         } else if (client.path("url").isString() == client.path("service").isObject()) {
@@ -57,7 +57,7 @@ final class CrdConversionValidation {
         }
     }
 
-    private static void validateUrl(String url, SchemaFieldErrors fieldErrors) {
+    private static void validateUrl(String url, FieldErrors fieldErrors) {
         String field = CLIENT + ".url";
         URI uri;
         try {
@@ -90,7 +90,7 @@ final class CrdConversionValidation {
         }
     }
 
-    private static void validateService(JsonNode service, SchemaFieldErrors fieldErrors) {
+    private static void validateService(JsonNode service, FieldErrors fieldErrors) {
         String path = CLIENT + ".service.";
         if (service.path("name").asString("").isEmpty()) {
             fieldErrors.required(path + "name", "service name is required");
@@ -102,7 +102,7 @@ final class CrdConversionValidation {
         if (!NameValidation.portNumber(port).isEmpty()) {
             String detail =
                     "port is not valid: " + String.join(",", NameValidation.portNumber(port));
-            fieldErrors.invalidFormatted(path + "port", Long.toString(port), detail);
+            fieldErrors.invalidValue(path + "port", Long.toString(port), detail);
         }
         String urlPath = service.path("path").asString("/");
         if (!urlPath.startsWith("/")) {
@@ -110,7 +110,7 @@ final class CrdConversionValidation {
         }
     }
 
-    private static void validateReviewVersions(JsonNode versions, SchemaFieldErrors fieldErrors) {
+    private static void validateReviewVersions(JsonNode versions, FieldErrors fieldErrors) {
         if (versions.isEmpty()) {
             fieldErrors.required(REVIEWS, "");
             return;
@@ -127,7 +127,7 @@ final class CrdConversionValidation {
             }
         }
         if (seen.stream().noneMatch(SUPPORTED_REVIEW_VERSIONS::contains)) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     REVIEWS,
                     ErrorValueFormatter.json(versions),
                     "must include at least one of " + String.join(", ", SUPPORTED_REVIEW_VERSIONS));

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -13,7 +13,7 @@ final class CrdNamesValidation {
 
     private CrdNamesValidation() {}
 
-    static void validateRequired(JsonNode names, SchemaFieldErrors fieldErrors) {
+    static void validateRequired(JsonNode names, FieldErrors fieldErrors) {
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
             if (names.path(field).asString("").isEmpty()) {
                 fieldErrors.required("spec.names." + field, "");
@@ -24,7 +24,7 @@ final class CrdNamesValidation {
     /**
      * @param owner {@code spec} or {@code status}
      */
-    static void validate(JsonNode names, String owner, SchemaFieldErrors fieldErrors) {
+    static void validate(JsonNode names, String owner, FieldErrors fieldErrors) {
         String path = owner + (owner.equals("spec") ? ".names." : ".acceptedNames.");
         for (String field : List.of("plural", "singular")) {
             validateLabel(names.path(field).asString(""), "", path + field, fieldErrors);
@@ -41,7 +41,7 @@ final class CrdNamesValidation {
         validateLabels(names.path("categories"), path + "categories", fieldErrors);
     }
 
-    private static void validateLabels(JsonNode names, String path, SchemaFieldErrors fieldErrors) {
+    private static void validateLabels(JsonNode names, String path, FieldErrors fieldErrors) {
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i).asString("");
             List<String> wrong = NameValidation.dns1035Label(name);
@@ -55,7 +55,7 @@ final class CrdNamesValidation {
      * @param hint the message prefix for names that may have uppercase letters, otherwise empty
      */
     private static void validateLabel(
-            String name, String hint, String path, SchemaFieldErrors fieldErrors) {
+            String name, String hint, String path, FieldErrors fieldErrors) {
         List<String> wrong =
                 NameValidation.dns1035Label(hint.isEmpty() ? name : name.toLowerCase(Locale.ROOT));
         if (!name.isEmpty() && !wrong.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -9,7 +9,7 @@ final class CrdScaleValidation {
 
     private CrdScaleValidation() {}
 
-    static void validate(JsonNode scale, String path, SchemaFieldErrors fieldErrors) {
+    static void validate(JsonNode scale, String path, FieldErrors fieldErrors) {
         if (!scale.isObject()) {
             return;
         }
@@ -27,11 +27,7 @@ final class CrdScaleValidation {
     }
 
     private static void validateReplicasPath(
-            JsonNode scale,
-            String name,
-            String parent,
-            String path,
-            SchemaFieldErrors fieldErrors) {
+            JsonNode scale, String name, String parent, String path, FieldErrors fieldErrors) {
         String value = scale.path(name).asString("");
         String field = path + "." + name;
         if (value.isEmpty()) {

@@ -2,10 +2,10 @@ package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.CrdSpec.VersionField;
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,7 @@ final class CrdSchemaValidator {
         this.rules = rules;
     }
 
-    void validate(CrdSpec spec, @Nullable CrdSpec old, SchemaFieldErrors fieldErrors) {
+    void validate(CrdSpec spec, @Nullable CrdSpec old, FieldErrors fieldErrors) {
         boolean status =
                 spec.versions().stream()
                         .anyMatch(each -> Json.at(each, "subresources", "status").isObject());
@@ -85,7 +85,7 @@ final class CrdSchemaValidator {
 
     private List<Cause> validate(
             ObjectNode schema, String path, boolean status, @Nullable ObjectNode stored) {
-        var fieldErrors = new SchemaFieldErrors();
+        var fieldErrors = new FieldErrors();
         if (status) {
             validateRoot(schema, path, fieldErrors);
         }
@@ -111,8 +111,7 @@ final class CrdSchemaValidator {
         return fieldErrors.causes();
     }
 
-    private static void validateRoot(
-            ObjectNode schema, String path, SchemaFieldErrors fieldErrors) {
+    private static void validateRoot(ObjectNode schema, String path, FieldErrors fieldErrors) {
         String type = schema.path("type").asString("");
         if (!type.isEmpty() && !type.equals("object")) {
             fieldErrors.invalid(
@@ -125,7 +124,7 @@ final class CrdSchemaValidator {
         schema.properties().forEach(each -> fields.put(each.getKey(), each.getValue()));
         fields.values().removeIf(CrdSchemaValidator::isZero);
         if (!fields.keySet().stream().allMatch(CrdSchemaValidator::allowedAtRoot)) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     path,
                     ErrorValueFormatter.json(schema),
                     "only [%s] fields are allowed at the root of the schema if the status subresource is enabled"

@@ -1,7 +1,8 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -12,7 +13,7 @@ final class CrdScopeValidation {
 
     private CrdScopeValidation() {}
 
-    static void validate(CrdSpec spec, SchemaFieldErrors fieldErrors) {
+    static void validate(CrdSpec spec, FieldErrors fieldErrors) {
         String group = spec.json().path("group").asString("");
         List<String> wrong = NameValidation.dnsSubdomain(group);
         if (group.isEmpty()) {
@@ -28,7 +29,7 @@ final class CrdScopeValidation {
                 "spec.scope",
                 fieldErrors);
         if (spec.json().path("preserveUnknownFields").asBoolean(false)) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     "spec.preserveUnknownFields",
                     "true",
                     "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in"
@@ -38,11 +39,11 @@ final class CrdScopeValidation {
 
     /** Requires the value to be one of the supported values. */
     static void requireOneOf(
-            JsonNode value, List<String> supported, String field, SchemaFieldErrors fieldErrors) {
+            JsonNode value, List<String> supported, String field, FieldErrors fieldErrors) {
         if (value.asString("").isEmpty()) {
             fieldErrors.required(field, "");
         } else if (!supported.contains(value.asString())) {
-            fieldErrors.notSupported(field, value, supported);
+            fieldErrors.notSupportedValue(field, ErrorValueFormatter.format(value), supported);
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -80,7 +80,7 @@ public final class CrdValidator {
 
     /** Validates a status update of a CRD. */
     public List<Cause> validateStatusUpdate(ObjectNode crd) {
-        var fieldErrors = new SchemaFieldErrors();
+        var fieldErrors = new FieldErrors();
         CrdNamesValidation.validate(Json.at(crd, "status", "acceptedNames"), "status", fieldErrors);
         return fieldErrors.causes();
     }
@@ -95,7 +95,7 @@ public final class CrdValidator {
     }
 
     private List<Cause> validate(ObjectNode crd, @Nullable ObjectNode old) {
-        var fieldErrors = new SchemaFieldErrors();
+        var fieldErrors = new FieldErrors();
         var spec = new CrdSpec(crd.path("spec"));
         validateName(crd, fieldErrors);
         CrdScopeValidation.validate(spec, fieldErrors);
@@ -113,7 +113,7 @@ public final class CrdValidator {
         return fieldErrors.causes();
     }
 
-    private static void validateName(ObjectNode crd, SchemaFieldErrors fieldErrors) {
+    private static void validateName(ObjectNode crd, FieldErrors fieldErrors) {
         String name = Json.text(crd, "metadata", "name");
         String plural = Json.text(crd, "spec", "names", "plural");
         if (!name.equals(plural + "." + Json.text(crd, "spec", "group"))) {
@@ -124,7 +124,7 @@ public final class CrdValidator {
 
     /** The fields that determine the names and paths of stored objects are immutable. */
     private static void validateImmutableFields(
-            ObjectNode crd, ObjectNode old, SchemaFieldErrors fieldErrors) {
+            ObjectNode crd, ObjectNode old, FieldErrors fieldErrors) {
         boolean established =
                 Json.objectsAt(old, "status", "conditions").stream()
                         .anyMatch(each ->
@@ -139,7 +139,7 @@ public final class CrdValidator {
     }
 
     private static void requireUnchanged(
-            ObjectNode one, ObjectNode other, SchemaFieldErrors fieldErrors, String... path) {
+            ObjectNode one, ObjectNode other, FieldErrors fieldErrors, String... path) {
         JsonNode value = Json.at(one, path);
         if (!SemanticEquality.isEqual(value, Json.at(other, path))) {
             fieldErrors.invalid(String.join(".", path), value.asString(""), "field is immutable");

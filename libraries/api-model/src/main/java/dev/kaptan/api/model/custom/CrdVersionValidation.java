@@ -2,8 +2,8 @@ package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.CrdSpec.VersionField;
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,7 +17,7 @@ final class CrdVersionValidation {
 
     private CrdVersionValidation() {}
 
-    static void validate(CrdSpec spec, SchemaFieldErrors fieldErrors) {
+    static void validate(CrdSpec spec, FieldErrors fieldErrors) {
         List<ObjectNode> versions = spec.versions();
         for (int i = 0; i < versions.size(); i++) {
             String path = "spec.versions[" + i + "]";
@@ -32,11 +32,11 @@ final class CrdVersionValidation {
         }
         long names = versions.stream().map(each -> each.path("name")).distinct().count();
         if (names < versions.size()) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     "spec.versions", format(spec), "must contain unique version names");
         }
         if (versions.stream().filter(each -> flag(each, "storage")).count() != 1) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     "spec.versions",
                     format(spec),
                     "must have exactly one version marked as storage version");
@@ -60,8 +60,7 @@ final class CrdVersionValidation {
         return version.path(name).asBoolean(false);
     }
 
-    private static void validateName(
-            ObjectNode version, String path, SchemaFieldErrors fieldErrors) {
+    private static void validateName(ObjectNode version, String path, FieldErrors fieldErrors) {
         String name = version.path("name").asString("");
         List<String> wrong = NameValidation.dns1035Label(name);
         if (!wrong.isEmpty()) {
@@ -70,7 +69,7 @@ final class CrdVersionValidation {
     }
 
     private static void validateDeprecation(
-            ObjectNode version, String path, SchemaFieldErrors fieldErrors) {
+            ObjectNode version, String path, FieldErrors fieldErrors) {
         JsonNode warning = version.path("deprecationWarning");
         if (!warning.isString()) {
             return;

@@ -3,7 +3,6 @@ package dev.kaptan.api.model.custom;
 import dev.kaptan.api.model.custom.value.EmbeddedResourceValidation;
 import dev.kaptan.api.model.custom.value.ListUniquenessValidation;
 import dev.kaptan.api.model.custom.value.ObjectMetaSchema;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.custom.value.SchemaValueValidator;
 import dev.kaptan.api.model.custom.value.StructuralDefaulting;
 import dev.kaptan.api.model.custom.value.StructuralPruning;
@@ -12,6 +11,7 @@ import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.schema.Schema;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class CustomResourceSchema {
                     "FieldValueInvalid",
                     "Invalid value: null: some validation rules were not checked because the object"
                             + " was invalid; correct the existing errors to complete validation",
-                    SchemaFieldErrors.NO_FIELD);
+                    FieldErrors.NO_FIELD);
 
     private final Schema schema;
     private final StructuralSchema root;
@@ -116,7 +116,7 @@ public final class CustomResourceSchema {
      * @param old null for a new object
      */
     public ValidationResult check(ObjectNode object, @Nullable ObjectNode old) {
-        var fieldErrors = new SchemaFieldErrors();
+        var fieldErrors = new FieldErrors();
         fieldErrors.addAll(SchemaValueValidator.validate(root, object, old, ""));
         fieldErrors.addAll(EmbeddedResourceValidation.validate(root, object, ""));
         if (old == null || ListUniquenessValidation.validate(root, old, "").isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -18,15 +18,15 @@ final class ListTypeValidation {
 
     private final JsonNode schema;
     private final String path;
-    private final SchemaFieldErrors fieldErrors;
+    private final FieldErrors fieldErrors;
 
-    private ListTypeValidation(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+    private ListTypeValidation(JsonNode schema, String path, FieldErrors fieldErrors) {
         this.schema = schema;
         this.path = path;
         this.fieldErrors = fieldErrors;
     }
 
-    static void validate(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+    static void validate(JsonNode schema, String path, FieldErrors fieldErrors) {
         var rules = new ListTypeValidation(schema, path, fieldErrors);
         if (schema.hasNonNull(MAP_TYPE)) {
             rules.validateExtension(MAP_TYPE, "object", List.of("atomic", "granular"));
@@ -60,7 +60,10 @@ final class ListTypeValidation {
             typeOrRequired("type", found, "must be " + type + " if " + extension + " is specified");
         }
         if (!supported.contains(schema.path(extension).asString(""))) {
-            fieldErrors.notSupported(path + "." + extension, schema.path(extension), supported);
+            fieldErrors.notSupportedValue(
+                    path + "." + extension,
+                    ErrorValueFormatter.format(schema.path(extension)),
+                    supported);
         }
     }
 
@@ -80,7 +83,7 @@ final class ListTypeValidation {
                     path + ".items." + LIST_TYPE, items.path(LIST_TYPE).asString(""), detail);
         } else if (type.equals("object") && !items.path(MAP_TYPE).asString("").equals("atomic")) {
             JsonNode shown = items.path(LIST_TYPE);
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     path + ".items." + MAP_TYPE, ErrorValueFormatter.format(shown), detail);
         }
     }
@@ -107,7 +110,7 @@ final class ListTypeValidation {
         Set<String> seen = new HashSet<>();
         for (JsonNode key : keys) {
             if (!seen.add(key.asString(""))) {
-                fieldErrors.invalidFormatted(
+                fieldErrors.invalidValue(
                         path + "." + KEYS,
                         ErrorValueFormatter.json(keys),
                         "must not contain duplicate entries");
@@ -120,7 +123,7 @@ final class ListTypeValidation {
         JsonNode property = items.path("properties").path(name);
         String field = path + ".items.properties[" + name + "]";
         if (property.isMissingNode()) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     path + "." + KEYS,
                     ErrorValueFormatter.json(keys),
                     "entries must all be names of item properties");

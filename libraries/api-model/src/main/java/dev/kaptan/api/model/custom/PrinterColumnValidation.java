@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -16,14 +16,13 @@ final class PrinterColumnValidation {
 
     private PrinterColumnValidation() {}
 
-    static void validate(JsonNode columns, String path, SchemaFieldErrors fieldErrors) {
+    static void validate(JsonNode columns, String path, FieldErrors fieldErrors) {
         for (int i = 0; i < columns.size(); i++) {
             validateColumn(columns.get(i), path + "[" + i + "]", fieldErrors);
         }
     }
 
-    private static void validateColumn(
-            JsonNode column, String path, SchemaFieldErrors fieldErrors) {
+    private static void validateColumn(JsonNode column, String path, FieldErrors fieldErrors) {
         if (column.path("name").asString("").isEmpty()) {
             fieldErrors.required(path + ".name", "");
         }
@@ -48,7 +47,7 @@ final class PrinterColumnValidation {
     }
 
     /** Returns whether a non-empty path starts with a dot, and reports an error if not. */
-    static boolean isSimplePath(String path, String field, SchemaFieldErrors fieldErrors) {
+    static boolean isSimplePath(String path, String field, FieldErrors fieldErrors) {
         if (!path.startsWith(".")) {
             fieldErrors.invalid(field, path, "must be a simple json path starting with .");
             return false;

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -44,7 +44,7 @@ final class SchemaCombinatorValidation {
             boolean skipAnyOf,
             boolean skipFirst,
             String path,
-            SchemaFieldErrors fieldErrors) {
+            FieldErrors fieldErrors) {
         for (String list : LISTS) {
             JsonNode alternatives = schema.path(list);
             for (int i = 0; i < alternatives.size(); i++) {
@@ -61,7 +61,7 @@ final class SchemaCombinatorValidation {
     }
 
     private static void validateAlternative(
-            JsonNode schema, boolean skipAnyOf, String path, SchemaFieldErrors fieldErrors) {
+            JsonNode schema, boolean skipAnyOf, String path, FieldErrors fieldErrors) {
         validate(schema, skipAnyOf, false, path, fieldErrors);
         StructuralSchemaValidation.validatePattern(schema, path, fieldErrors);
         if (schema.path("items").isObject()) {
@@ -85,7 +85,7 @@ final class SchemaCombinatorValidation {
     }
 
     /** Requires every field that the root's combinators mention to be declared outside them too. */
-    static void requireDeclared(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+    static void requireDeclared(JsonNode schema, String path, FieldErrors fieldErrors) {
         requireDeclared(schema, schema, path, path, fieldErrors);
     }
 
@@ -94,7 +94,7 @@ final class SchemaCombinatorValidation {
             JsonNode schema,
             String schemaPath,
             String path,
-            SchemaFieldErrors fieldErrors) {
+            FieldErrors fieldErrors) {
         for (String list : LISTS) {
             JsonNode alternatives = rules.path(list);
             for (int i = 0; i < alternatives.size(); i++) {
@@ -114,7 +114,7 @@ final class SchemaCombinatorValidation {
             JsonNode schema,
             String schemaPath,
             String path,
-            SchemaFieldErrors fieldErrors) {
+            FieldErrors fieldErrors) {
         if (schema instanceof MissingNode) {
             fieldErrors.required(schemaPath, "because it is defined in " + path);
             return;

@@ -3,12 +3,12 @@ package dev.kaptan.api.model.custom;
 import dev.kaptan.api.model.custom.value.EmbeddedResourceValidation;
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.custom.value.ListUniquenessValidation;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.custom.value.SchemaValueValidator;
 import dev.kaptan.api.model.custom.value.StructuralPruning;
 import dev.kaptan.api.model.custom.value.StructuralSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.JsonNode;
@@ -23,7 +23,7 @@ import java.util.Map;
  */
 final class SchemaDefaultValidation {
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
     private final ValidationRuleCompiler rules;
 
     private SchemaDefaultValidation(ValidationRuleCompiler rules) {
@@ -52,7 +52,7 @@ final class SchemaDefaultValidation {
         StructuralSchema schema = StructuralSchema.of(json);
         int before = fieldErrors.size();
         if (!StructuralPruning.pruneUnknown(schema, value.deepCopy()).isEmpty()) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     field, ErrorValueFormatter.format(value), "must not have unknown fields");
         }
         fieldErrors.addAll(EmbeddedResourceValidation.validate(schema, value, field));

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.JsonNode;
@@ -44,7 +45,7 @@ final class SchemaKeywordValidation {
         }
     }
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
 
     private SchemaKeywordValidation() {}
 
@@ -106,7 +107,8 @@ final class SchemaKeywordValidation {
     private void validateKeywords(JsonNode schema, SchemaLocation schemaLocation) {
         JsonNode type = schema.path("type");
         if (!type.asString("").isEmpty() && !TYPES.contains(type.asString())) {
-            fieldErrors.notSupported(schemaLocation.path() + ".type", type, TYPES);
+            fieldErrors.notSupportedValue(
+                    schemaLocation.path() + ".type", ErrorValueFormatter.format(type), TYPES);
         }
         if (type.asString("").equals("null")) {
             fieldErrors.forbidden(
@@ -147,7 +149,7 @@ final class SchemaKeywordValidation {
         }
         JsonNode preserve = schema.path("x-kubernetes-preserve-unknown-fields");
         if (preserve.isBoolean() && !preserve.booleanValue()) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     schemaLocation.path() + ".x-kubernetes-preserve-unknown-fields",
                     "false",
                     "must be true or undefined");

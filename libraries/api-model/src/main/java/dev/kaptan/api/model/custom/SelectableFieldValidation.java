@@ -1,8 +1,9 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.CrdSpec.VersionField;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
+import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -18,7 +19,7 @@ final class SelectableFieldValidation {
 
     private SelectableFieldValidation() {}
 
-    static void validate(VersionField versionField, SchemaFieldErrors fieldErrors) {
+    static void validate(VersionField versionField, FieldErrors fieldErrors) {
         JsonNode fields = versionField.value();
         if (fields.size() > MAX_FIELDS) {
             fieldErrors.tooMany(versionField.path(), fields.size(), MAX_FIELDS);
@@ -31,7 +32,7 @@ final class SelectableFieldValidation {
             if (jsonPath.asString("").isEmpty()) {
                 fieldErrors.required(field, "");
             } else if (!seen.add(jsonPath.asString())) {
-                fieldErrors.duplicate(field, jsonPath);
+                fieldErrors.duplicateValue(field, ErrorValueFormatter.format(jsonPath));
             } else {
                 validatePath(jsonPath.asString(), schema, field, fieldErrors);
             }
@@ -39,7 +40,7 @@ final class SelectableFieldValidation {
     }
 
     private static void validatePath(
-            String path, JsonNode schema, String field, SchemaFieldErrors fieldErrors) {
+            String path, JsonNode schema, String field, FieldErrors fieldErrors) {
         JsonNode place = schema;
         if (path.contains("[")) {
             fieldErrors.invalid(field, path, "is an invalid path: array notation is not allowed");

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,17 +18,17 @@ final class StoredVersionsValidation {
 
     private StoredVersionsValidation() {}
 
-    static void validate(ObjectNode crd, SchemaFieldErrors fieldErrors) {
+    static void validate(ObjectNode crd, FieldErrors fieldErrors) {
         JsonNode stored = Json.at(crd, "status", "storedVersions");
         if (stored.isEmpty()) {
-            fieldErrors.invalidFormatted(FIELD, "null", "must have at least one stored version");
+            fieldErrors.invalidValue(FIELD, "null", "must have at least one stored version");
             return;
         }
         List<ObjectNode> versions = Json.objectsAt(crd, "spec", "versions");
         for (ObjectNode version : versions) {
             String name = version.path("name").asString("");
             if (version.path("storage").asBoolean(false) && !has(stored, name)) {
-                fieldErrors.invalidFormatted(
+                fieldErrors.invalidValue(
                         FIELD,
                         ErrorValueFormatter.format(stored),
                         "must have the storage version " + name);

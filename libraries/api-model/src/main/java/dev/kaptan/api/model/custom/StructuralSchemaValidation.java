@@ -1,10 +1,10 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.ErrorValueFormatter;
 import dev.kaptan.api.model.custom.value.Re2Patterns;
-import dev.kaptan.api.model.custom.value.SchemaFieldErrors;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.GoStrings;
 
 import tools.jackson.databind.JsonNode;
 
@@ -34,7 +34,7 @@ final class StructuralSchemaValidation {
         }
     }
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
 
     private StructuralSchemaValidation() {}
 
@@ -100,7 +100,7 @@ final class StructuralSchemaValidation {
                             "x-kubernetes-preserve-unknown-fields",
                             "x-kubernetes-embedded-resource")) {
                 if (flag(schema, other)) {
-                    fieldErrors.invalidFormatted(
+                    fieldErrors.invalidValue(
                             path + "." + other,
                             "true",
                             "must be false if x-kubernetes-int-or-string is true");
@@ -128,7 +128,7 @@ final class StructuralSchemaValidation {
         validatePattern(schema, path, fieldErrors);
     }
 
-    static void validatePattern(JsonNode schema, String path, SchemaFieldErrors fieldErrors) {
+    static void validatePattern(JsonNode schema, String path, FieldErrors fieldErrors) {
         String pattern = schema.path("pattern").asString("");
         try {
             Re2Patterns.compile(pattern);
@@ -165,9 +165,9 @@ final class StructuralSchemaValidation {
         types.forEach((name, type) -> {
             JsonNode found = properties.path(name).path("type");
             if (properties.has(name) && !found.asString("").equals(type)) {
-                fieldErrors.invalidFormatted(
+                fieldErrors.invalidValue(
                         path + ".properties[" + name + "].type",
-                        ErrorValueFormatter.quoted(found.asString("")),
+                        GoStrings.quote(found.asString("")),
                         "must be " + type);
             }
         });

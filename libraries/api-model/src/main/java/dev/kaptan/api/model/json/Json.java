@@ -222,4 +222,9 @@ public final class Json {
         }
         return node;
     }
+
+    /** Returns the elements of an array as strings; none for a missing node. */
+    public static List<String> strings(JsonNode array) {
+        return array.valueStream().map(each -> each.asString("")).toList();
+    }
 }

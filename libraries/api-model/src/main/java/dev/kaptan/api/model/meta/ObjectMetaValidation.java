@@ -152,9 +152,9 @@ public final class ObjectMetaValidation {
         if (old.path("deletionTimestamp").isMissingNode()) {
             return;
         }
-        List<String> before = strings(old.path("finalizers"));
+        List<String> before = Json.strings(old.path("finalizers"));
         List<String> added =
-                strings(metadata.path("finalizers")).stream()
+                Json.strings(metadata.path("finalizers")).stream()
                         .filter(name -> !before.contains(name))
                         .toList();
         if (!added.isEmpty()) {
@@ -168,9 +168,5 @@ public final class ObjectMetaValidation {
                                                     .map(name -> "\"" + name + "\"")
                                                     .toList())));
         }
-    }
-
-    private static List<String> strings(JsonNode array) {
-        return array.valueStream().map(node -> node.asString("")).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.schema;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema.ListType;
 import dev.kaptan.api.model.schema.Schema.ValueType;
 
@@ -9,7 +10,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -61,17 +61,17 @@ public final class SchemaReader {
                 properties(json.path("properties")),
                 json.has("items") ? read(json.get("items")) : null,
                 additionalProperties(json.path("additionalProperties")),
-                strings(json.path("required")),
+                Json.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 json.get("default"),
                 intOrString,
                 json.path("x-kubernetes-preserve-unknown-fields").asBoolean(false),
                 listType(json.path("x-kubernetes-list-type").asString("")),
-                strings(json.path("x-kubernetes-list-map-keys")),
+                Json.strings(json.path("x-kubernetes-list-map-keys")),
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
                 json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(strings(json.path(Schema.OMITTED_WHEN_EMPTY))));
+                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))));
     }
 
     private Map<String, Schema> properties(JsonNode json) {
@@ -109,9 +109,5 @@ public final class SchemaReader {
 
     private static Set<String> patchStrategies(String list) {
         return list.isEmpty() ? Set.of() : Set.of(list.split(","));
-    }
-
-    private static List<String> strings(JsonNode array) {
-        return array.valueStream().map(node -> node.asString("")).toList();
     }
 }

@@ -1,8 +1,7 @@
 package dev.kaptan.api.model.status;
 
 import dev.kaptan.api.model.status.Status.Cause;
-
-import tools.jackson.databind.node.StringNode;
+import dev.kaptan.helpers.GoStrings;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +15,8 @@ import java.util.stream.Collectors;
  * are written as {@code spec.containers[0].name}.
  */
 public final class FieldErrors {
+    /** The field name that upstream prints for an error without a field. */
+    public static final String NO_FIELD = "<nil>";
 
     private final List<Cause> causes = new ArrayList<>();
 
@@ -32,11 +33,6 @@ public final class FieldErrors {
         causes.addAll(more);
     }
 
-    /** Quotes a string, escaping line breaks and quotes. */
-    private static String quoted(String text) {
-        return StringNode.valueOf(text).toString();
-    }
-
     private void add(String reason, String path, String message, String detail) {
         causes.add(new Cause(reason, detail.isEmpty() ? message : message + ": " + detail, path));
     }
@@ -51,7 +47,7 @@ public final class FieldErrors {
 
     /** Adds an error for an invalid string value. */
     public void invalid(String path, String value, String detail) {
-        add("FieldValueInvalid", path, "Invalid value: " + quoted(value), detail);
+        add("FieldValueInvalid", path, "Invalid value: " + GoStrings.quote(value), detail);
     }
 
     public void invalid(String path, long value, String detail) {
@@ -83,27 +79,23 @@ public final class FieldErrors {
     }
 
     public void immutable(String path, Object value) {
-        String shown = value instanceof String text ? quoted(text) : String.valueOf(value);
+        String shown = value instanceof String text ? GoStrings.quote(text) : String.valueOf(value);
         invalidValue(path, shown, "field is immutable");
     }
 
     public void notSupported(String path, String value, Collection<String> supported) {
         String known =
-                supported.stream()
-                        .sorted()
-                        .map(FieldErrors::quoted)
-                        .collect(Collectors.joining(", "));
+                supported.stream().sorted().map(GoStrings::quote).collect(Collectors.joining(", "));
         add(
                 "FieldValueNotSupported",
                 path,
-                "Unsupported value: " + quoted(value),
+                "Unsupported value: " + GoStrings.quote(value),
                 "supported values: " + known);
     }
 
     /** Adds an error for an unsupported value that is printed unquoted, such as a JSON list. */
     public void notSupportedValue(String path, Object value, Collection<String> supported) {
-        String known =
-                supported.stream().map(FieldErrors::quoted).collect(Collectors.joining(", "));
+        String known = supported.stream().map(GoStrings::quote).collect(Collectors.joining(", "));
         add(
                 "FieldValueNotSupported",
                 path,
@@ -112,7 +104,7 @@ public final class FieldErrors {
     }
 
     public void duplicate(String path, String value) {
-        duplicateValue(path, quoted(value));
+        duplicateValue(path, GoStrings.quote(value));
     }
 
     /** Adds an error for a duplicate value that is printed unquoted, such as a number. */
@@ -129,7 +121,7 @@ public final class FieldErrors {
     }
 
     public void notFound(String path, String value) {
-        add("FieldValueNotFound", path, "Not found: " + quoted(value), "");
+        add("FieldValueNotFound", path, "Not found: " + GoStrings.quote(value), "");
     }
 
     /** Adds an error for a value of more than {@code maxBytes} bytes. */
@@ -138,7 +130,7 @@ public final class FieldErrors {
     }
 
     /** Adds an error for a list of more than {@code max} items. */
-    public void tooMany(String path, int count, int max) {
+    public void tooMany(String path, long count, long max) {
         String message = "Too many: " + count;
         add("FieldValueTooMany", path, message, "must have at most " + max + " items");
     }
@@ -147,5 +139,21 @@ public final class FieldErrors {
         if (value < 0) {
             invalid(path, value, "must be greater than or equal to 0");
         }
+    }
+
+    public int size() {
+        return causes.size();
+    }
+
+    /** Removes and returns the errors after the first {@code size}. */
+    public List<Cause> truncate(int size) {
+        List<Cause> tail = causes.subList(size, causes.size());
+        List<Cause> cut = List.copyOf(tail);
+        tail.clear();
+        return cut;
+    }
+
+    public void wrongType(String field, String value, String detail) {
+        add("FieldValueTypeInvalid", field, "Invalid value: " + GoStrings.quote(value), detail);
     }
 }

@@ -40,7 +40,7 @@ final class JobCells {
 
     private static String status(ObjectNode job) {
         for (String condition : FINISHED) {
-            if (hasCondition(job, condition)) {
+            if (PodCells.conditionIsTrue(job, condition)) {
                 return condition;
             }
         }
@@ -48,16 +48,9 @@ final class JobCells {
             return "Terminating";
         }
         return UNFINISHED.stream()
-                .filter(each -> hasCondition(job, each))
+                .filter(each -> PodCells.conditionIsTrue(job, each))
                 .findFirst()
                 .orElse("Running");
-    }
-
-    private static boolean hasCondition(ObjectNode job, String condition) {
-        return Json.objectsAt(job, "status", "conditions").stream()
-                .anyMatch(each ->
-                        each.path("type").asString("").equals(condition)
-                                && each.path("status").asString("").equals("True"));
     }
 
     private static String completions(ObjectNode job) {

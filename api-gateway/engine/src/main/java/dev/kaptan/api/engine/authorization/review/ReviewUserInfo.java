@@ -3,7 +3,6 @@ package dev.kaptan.api.engine.authorization.review;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,16 +36,12 @@ final class ReviewUserInfo {
     /** Returns the user that a SubjectAccessReview checks. */
     static User ofSpec(ObjectNode spec) {
         String name = Json.text(spec, "user");
-        List<String> groups = texts(spec.path("groups"));
+        List<String> groups = Json.strings(spec.path("groups"));
         var extra = new HashMap<String, List<String>>();
         spec.path("extra")
                 .properties()
-                .forEach(entry -> extra.put(entry.getKey(), texts(entry.getValue())));
+                .forEach(entry -> extra.put(entry.getKey(), Json.strings(entry.getValue())));
         return new User(
                 name.isEmpty() ? "system:unknown" : name, Json.text(spec, "uid"), groups, extra);
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(value -> value.asString("")).toList();
     }
 }

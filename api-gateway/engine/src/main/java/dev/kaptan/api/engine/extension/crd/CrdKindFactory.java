@@ -111,8 +111,8 @@ final class CrdKindFactory {
                 crd.kind(),
                 crd.plural(),
                 names.path("singular").asString(""),
-                texts(names.path("shortNames")),
-                texts(names.path("categories")),
+                Json.strings(names.path("shortNames")),
+                Json.strings(names.path("categories")),
                 crd.namespaced(),
                 names.path("listKind").asString(crd.kind() + "List"),
                 VERBS,
@@ -144,10 +144,6 @@ final class CrdKindFactory {
                 .min(ORDER)
                 .map(other -> text + "; use %s/%s %s".formatted(crd.group(), other, crd.kind()))
                 .orElse(text);
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(each -> each.asString("")).toList();
     }
 
     private static List<Subresource> subresources(Crd crd, ObjectNode version) {

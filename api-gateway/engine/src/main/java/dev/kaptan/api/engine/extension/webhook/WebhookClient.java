@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.extension.webhook;
 
+import dev.kaptan.service.RootCause;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.ProxyEnvironment;
 import dev.kaptan.service.tls.CaBundleSslContexts;
@@ -67,7 +68,7 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
         } catch (HttpTimeoutException e) {
             throw new WebhookCallException(shown + "context deadline exceeded");
         } catch (IOException | IllegalArgumentException e) {
-            throw new WebhookCallException(shown + reason(e));
+            throw new WebhookCallException(shown + RootCause.message(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new WebhookCallException(shown + "context canceled");
@@ -102,15 +103,6 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
                 || (failure instanceof SocketException && !(failure instanceof ConnectException))
                 || BROKEN_PIPE.equals(failure.getMessage())
                 || (failure.getCause() != null && isConnectionDropped(failure.getCause()));
-    }
-
-    /** Returns the innermost message, because a TLS failure carries its reason in its causes. */
-    private static String reason(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
-            cause = cause.getCause();
-        }
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
     /** Returns the body, or fails with upstream's message for an unsuccessful status. */

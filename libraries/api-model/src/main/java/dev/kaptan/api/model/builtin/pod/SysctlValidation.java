@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.SysctlNames;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +25,7 @@ final class SysctlValidation {
         List<ObjectNode> sysctls = Json.objectsAt(spec, "securityContext", "sysctls");
         var names = new HashSet<String>();
         for (int i = 0; i < sysctls.size(); i++) {
-            String name = toDottedName(sysctls.get(i).path("name").asString(""));
+            String name = SysctlNames.normalize(sysctls.get(i).path("name").asString(""));
             String place = "%s.securityContext.sysctls[%d].name".formatted(path, i);
             if (name.isEmpty()) {
                 errors.required(place);
@@ -38,19 +39,5 @@ final class SysctlValidation {
                 errors.duplicate(place, name);
             }
         }
-    }
-
-    /**
-     * Converts a name to dot-separated form. Segments of a slash-separated name may contain dots.
-     */
-    private static String toDottedName(String name) {
-        int dot = name.indexOf('.');
-        int slash = name.indexOf('/');
-        if (slash < 0 || dot >= 0 && dot < slash) {
-            return name;
-        }
-        var swapped = new StringBuilder();
-        name.chars().forEach(c -> swapped.append(c == '.' ? '/' : c == '/' ? '.' : (char) c));
-        return swapped.toString();
     }
 }

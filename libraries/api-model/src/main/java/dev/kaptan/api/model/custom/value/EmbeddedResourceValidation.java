@@ -21,7 +21,7 @@ public final class EmbeddedResourceValidation {
 
     private static final List<String> RESOURCE_FIELDS = List.of("apiVersion", "kind", "metadata");
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
 
     private EmbeddedResourceValidation() {}
 
@@ -99,8 +99,7 @@ public final class EmbeddedResourceValidation {
         if (value.isMissingNode()) {
             fieldErrors.required(field, "");
         } else if (!value.isString()) {
-            fieldErrors.invalidFormatted(
-                    field, ErrorValueFormatter.format(value), "must be a string");
+            fieldErrors.invalidValue(field, ErrorValueFormatter.format(value), "must be a string");
         } else if (value.asString().isEmpty()) {
             fieldErrors.invalid(field, "", "must not be empty");
         } else {
@@ -115,7 +114,7 @@ public final class EmbeddedResourceValidation {
         try {
             FieldTypeChecker.check(resource, ObjectMetaSchema.RESOURCE);
         } catch (TypeMismatchException e) {
-            fieldErrors.invalidFormatted(
+            fieldErrors.invalidValue(
                     path.field("metadata").text(),
                     ErrorValueFormatter.format(metadata),
                     String.valueOf(e.getMessage()));

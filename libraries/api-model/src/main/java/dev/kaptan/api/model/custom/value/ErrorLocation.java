@@ -1,5 +1,8 @@
 package dev.kaptan.api.model.custom.value;
 
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.GoStrings;
+
 import tools.jackson.databind.JsonNode;
 
 import java.util.List;
@@ -10,12 +13,12 @@ import java.util.List;
  *
  * @param prefix the field that contains the validated value, or empty for a whole object
  */
-record ErrorLocation(SchemaFieldErrors fieldErrors, String prefix, FieldPath path) {
+record ErrorLocation(FieldErrors fieldErrors, String prefix, FieldPath path) {
 
     private String field() {
         String own = path.toString();
         if (prefix.isEmpty() || own.isEmpty()) {
-            return prefix.isEmpty() && own.isEmpty() ? SchemaFieldErrors.NO_FIELD : prefix + own;
+            return prefix.isEmpty() && own.isEmpty() ? FieldErrors.NO_FIELD : prefix + own;
         }
         return own.startsWith("[") ? prefix + own : prefix + "." + own;
     }
@@ -29,23 +32,23 @@ record ErrorLocation(SchemaFieldErrors fieldErrors, String prefix, FieldPath pat
     }
 
     void invalidWithMessage(String formatted, String sentence) {
-        fieldErrors.invalidFormatted(field(), formatted, sentence);
+        fieldErrors.invalidValue(field(), formatted, sentence);
     }
 
     void wrongType(String expected, String found) {
-        String text = "must be of type " + expected + ": " + ErrorValueFormatter.quoted(found);
+        String text = "must be of type " + expected + ": " + GoStrings.quote(found);
         fieldErrors.wrongType(field(), found, message(text));
     }
 
     /** Adds an error that upstream reports without a field. */
     void composite(String text) {
-        fieldErrors.invalid(prefix.isEmpty() ? SchemaFieldErrors.NO_FIELD : prefix, "", text);
+        fieldErrors.invalid(prefix.isEmpty() ? FieldErrors.NO_FIELD : prefix, "", text);
     }
 
     void notSupported(JsonNode value, List<JsonNode> supported) {
-        fieldErrors.notSupported(
+        fieldErrors.notSupportedValue(
                 field(),
-                value,
+                ErrorValueFormatter.format(value),
                 supported.stream()
                         .map(each ->
                                 each.isString() ? each.asString() : ErrorValueFormatter.json(each))

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
+import dev.kaptan.helpers.GoStrings;
+
 import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
@@ -19,45 +21,10 @@ public final class ErrorValueFormatter {
      */
     public static String format(JsonNode value) {
         return switch (value.getNodeType()) {
-            case STRING -> quoted(value.asString());
+            case STRING -> GoStrings.quote(value.asString());
             case NUMBER -> number(value, -4);
             case BOOLEAN -> value.asString();
             default -> json(value);
-        };
-    }
-
-    /** Quotes a string with Go's escapes. */
-    public static String quoted(String text) {
-        var quoted = new StringBuilder("\"");
-        text.codePoints().forEach(c -> escaped(c, quoted));
-        return quoted.append('"').toString();
-    }
-
-    private static void escaped(int c, StringBuilder out) {
-        int known = "\u0007\b\f\n\r\t\u000b\\\"".indexOf(c);
-        if (known >= 0) {
-            out.append('\\').append("abfnrtv\\\"".charAt(known));
-        } else if (c < ' ' || c == 0x7f) {
-            out.append("\\x%02x".formatted(c));
-        } else if (printable(c)) {
-            out.appendCodePoint(c);
-        } else {
-            out.append((c < 0x10000 ? "\\u%04x" : "\\U%08x").formatted(c));
-        }
-    }
-
-    private static boolean printable(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.PRIVATE_USE,
-                    Character.SURROGATE,
-                    Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR ->
-                    false;
-            case Character.SPACE_SEPARATOR -> c == ' ';
-            default -> true;
         };
     }
 

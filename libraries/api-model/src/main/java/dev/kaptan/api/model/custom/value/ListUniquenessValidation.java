@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.JsonNode;
@@ -14,7 +15,7 @@ import java.util.Map;
 /** Validates that set elements and the keys of map lists are unique. */
 public final class ListUniquenessValidation {
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
 
     private ListUniquenessValidation() {}
 
@@ -58,7 +59,7 @@ public final class ListUniquenessValidation {
         for (int i = 0; i < list.size(); i++) {
             JsonNode element = list.get(i);
             if (!element.isObject() && !element.isNull()) {
-                fieldErrors.invalidFormatted(
+                fieldErrors.invalidValue(
                         path.element(i).toString(),
                         ErrorValueFormatter.format(element),
                         "must be an object for an array of list-type map");
@@ -71,7 +72,8 @@ public final class ListUniquenessValidation {
 
     private void requireUnique(List<JsonNode> elements, KeyedFieldPath path) {
         for (int i : duplicateIndexes(elements)) {
-            fieldErrors.duplicate(path.element(i).toString(), elements.get(i));
+            fieldErrors.duplicateValue(
+                    path.element(i).toString(), ErrorValueFormatter.format(elements.get(i)));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.kaptan.api.model.custom.value;
 
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,7 @@ import java.util.Map;
  */
 public final class SchemaValueValidator {
 
-    private final SchemaFieldErrors fieldErrors = new SchemaFieldErrors();
+    private final FieldErrors fieldErrors = new FieldErrors();
     private final ValidationBudget validationBudget = new ValidationBudget();
     private final String prefix;
 
@@ -164,7 +166,7 @@ public final class SchemaValueValidator {
                 checks += validateValue(field, entry.getValue(), before, path.field(name));
             } else if (schema.closed()) {
                 location(path.field(name))
-                        .invalid(ErrorValueFormatter.quoted(name), "is a forbidden property");
+                        .invalid(GoStrings.quote(name), "is a forbidden property");
             }
         }
         for (String name : rules.required()) {

@@ -2,6 +2,8 @@ package dev.kaptan.api.model.custom.value;
 
 import com.google.re2j.Pattern;
 
+import dev.kaptan.helpers.GoStrings;
+
 /** Validates the length, pattern and format of a string. */
 final class StringValidation {
 
@@ -31,8 +33,7 @@ final class StringValidation {
             errorLocation.tooLong(maxLength);
         } else if (minLength != null && text.codePointCount(0, text.length()) < minLength) {
             errorLocation.invalid(
-                    ErrorValueFormatter.quoted(text),
-                    "should be at least " + minLength + " chars long");
+                    GoStrings.quote(text), "should be at least " + minLength + " chars long");
         } else {
             validatePattern(rules.pattern(), text, errorLocation, validationBudget);
         }
@@ -49,7 +50,7 @@ final class StringValidation {
         if (validationBudget.spend(Re2Patterns.steps(pattern, text))
                 && !pattern.matcher(text).find()) {
             errorLocation.invalid(
-                    ErrorValueFormatter.quoted(text), "should match '" + pattern.pattern() + "'");
+                    GoStrings.quote(text), "should match '" + pattern.pattern() + "'");
         }
     }
 }

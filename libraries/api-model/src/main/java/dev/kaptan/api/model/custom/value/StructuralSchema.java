@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.custom.value;
 
+import dev.kaptan.api.model.json.Json;
+
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
@@ -62,16 +64,12 @@ public record StructuralSchema(
                 additional.isBoolean() && !additional.booleanValue(),
                 additional.isObject() ? of(additional) : null,
                 json.path("x-kubernetes-list-type").asString(""),
-                strings(json.path("x-kubernetes-list-map-keys")),
+                Json.strings(json.path("x-kubernetes-list-map-keys")),
                 ValueConstraints.of(json));
     }
 
     static boolean flag(JsonNode json, String name) {
         return json.path(name).asBoolean(false);
-    }
-
-    static List<String> strings(JsonNode array) {
-        return array.valueStream().map(each -> each.asString("")).toList();
     }
 
     private static Map<String, StructuralSchema> properties(JsonNode json) {

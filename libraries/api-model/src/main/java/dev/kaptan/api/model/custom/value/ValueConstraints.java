@@ -2,6 +2,8 @@ package dev.kaptan.api.model.custom.value;
 
 import com.google.re2j.Pattern;
 
+import dev.kaptan.api.model.json.Json;
+
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
@@ -36,7 +38,7 @@ record ValueConstraints(
         String format = json.path("format").asString("");
         return new ValueConstraints(
                 OpenApiFormats.isKnown(json.path("type").asString(""), format) ? format : "",
-                StructuralSchema.strings(json.path("required")),
+                Json.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 NumberConstraints.of(json),
                 count(json, "minLength"),

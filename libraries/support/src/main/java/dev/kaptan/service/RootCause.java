@@ -1,0 +1,15 @@
+package dev.kaptan.service;
+
+/** Describes a failure by its innermost cause, where TLS and I/O errors carry their reason. */
+public final class RootCause {
+    private RootCause() {}
+
+    /** Returns the innermost exception's message, or its class name if it has none. */
+    public static String message(Throwable failure) {
+        var cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+}
