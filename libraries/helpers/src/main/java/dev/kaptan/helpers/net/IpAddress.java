@@ -217,7 +217,7 @@ public final class IpAddress {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof IpAddress address && Arrays.equals(bytes, address.bytes);
     }
 

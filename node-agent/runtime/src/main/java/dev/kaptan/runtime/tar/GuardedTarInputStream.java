@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
@@ -82,7 +83,7 @@ final class GuardedTarInputStream extends TarArchiveInputStream {
             if (header != null && header.isCheckSumOK()) {
                 return header;
             }
-        } catch (IllegalArgumentException malformedField) {
+        } catch (UncheckedIOException | IllegalArgumentException malformedField) {
             // reported like a wrong checksum
         }
         throw new IOException("not a tar archive, or a corrupt one");
