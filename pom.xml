@@ -30,6 +30,7 @@
 
   <modules>
     <module>testing/support</module>
+    <module>libraries/helpers</module>
     <module>libraries/support</module>
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
@@ -77,6 +78,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The generated code runs on any later gRPC, whose version Spring Boot manages. -->
     <protoc-gen-grpc-java.version>1.80.0</protoc-gen-grpc-java.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-text.version>1.14.0</commons-text.version>
     <picocli.version>4.7.7</picocli.version>
@@ -165,6 +167,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-cri-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-helpers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -312,6 +319,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>

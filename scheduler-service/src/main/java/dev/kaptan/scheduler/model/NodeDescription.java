@@ -1,5 +1,8 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.selector.Taint;
+
 import java.util.List;
 import java.util.Map;
 
@@ -36,9 +39,5 @@ public record NodeDescription(
 
     public String zone() {
         return labels.getOrDefault("topology.kubernetes.io/zone", "");
-    }
-
-    public long allocatable(String extended) {
-        return allocatable.extended(extended);
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.helpers.selector.SelectorRequirement;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** A label selector. All requirements must match, and an empty selector matches everything. */
 public record PodSelector(List<SelectorRequirement> requirements) {
-
-    public static final PodSelector EVERYTHING = new PodSelector(List.of());
 
     /** Matches nothing, because no value is in an empty set. */
     public static final PodSelector NOTHING =

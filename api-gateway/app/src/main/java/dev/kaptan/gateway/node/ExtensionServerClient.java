@@ -3,7 +3,8 @@ package dev.kaptan.gateway.node;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
-import dev.kaptan.service.proxy.BackendResponse;
+import dev.kaptan.service.RootCause;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -34,7 +35,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
                         BackendConnection.open(
                                 tls.of(server), server.host(), server.port(), null, timeout);
                 var connectionDeadline = new ConnectionDeadline(connection, timeout)) {
-            BackendResponse response = connection.get(path, headers(server));
+            Http1Response response = connection.get(path, headers(server));
             byte[] body = response.body().readNBytes(MAX_RESPONSE_BYTES + 1);
             if (connectionDeadline.reached()) {
                 throw new SocketTimeoutException("context deadline exceeded");
@@ -61,11 +62,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
 
     /** Describes a failure in wording similar to upstream's. */
     static String reason(ExtensionServer server, Exception failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
-            cause = cause.getCause();
-        }
-        String text = String.valueOf(cause.getMessage());
+        String text = RootCause.message(failure);
         if (failure instanceof SSLException) {
             return "tls: failed to verify certificate: " + text;
         }

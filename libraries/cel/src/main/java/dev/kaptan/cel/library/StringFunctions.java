@@ -231,7 +231,8 @@ final class StringFunctions {
         return unit >= '\t' && unit <= '\r' || unit == '\u0085' || Character.isSpaceChar(unit);
     }
 
-    static String quote(String text) {
+    /** CEL's {@code strings.quote}, which escapes less than Go's {@code %q}. */
+    private static String quote(String text) {
         var quoted = new StringBuilder("\"");
         for (int index = 0; index < text.length(); index++) {
             char unit = text.charAt(index);

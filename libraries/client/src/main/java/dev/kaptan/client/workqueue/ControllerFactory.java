@@ -1,5 +1,7 @@
 package dev.kaptan.client.workqueue;
 
+import dev.kaptan.helpers.time.Backoff;
+
 import io.micrometer.core.instrument.MeterRegistry;
 
 import java.time.InstantSource;
@@ -39,11 +41,6 @@ public final class ControllerFactory implements AutoCloseable {
         var metrics = new WorkQueueMetrics(registry, name);
         var queue = new WorkQueue<K>(Backoff.PER_KEY, delayer, clock, metrics);
         return new Controller<>(name, workers, queue, reconciler, metrics);
-    }
-
-    /** Creates a queue without workers, for a component that consumes the keys itself. */
-    public <K> WorkQueue<K> queue(String name, Backoff backoff) {
-        return new WorkQueue<>(backoff, delayer, clock, new WorkQueueMetrics(registry, name));
     }
 
     /** Returns the timer's clock, which measures durations and not the time of day. */

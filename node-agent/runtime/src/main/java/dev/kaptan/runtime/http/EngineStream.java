@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.http;
 
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.service.httpclient.Http1Response;
 
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,17 +9,15 @@ import java.io.OutputStream;
 public final class EngineStream implements AutoCloseable {
 
     private final EngineConnection connection;
-    private final ResponseHead head;
-    private final InputStream in;
+    private final Http1Response response;
 
-    EngineStream(EngineConnection connection, ResponseHead head) {
+    EngineStream(EngineConnection connection, Http1Response response) {
         this.connection = connection;
-        this.head = head;
-        this.in = connection.body(head);
+        this.response = response;
     }
 
     public InputStream in() {
-        return in;
+        return response.body();
     }
 
     /**
@@ -28,10 +26,6 @@ public final class EngineStream implements AutoCloseable {
      */
     public OutputStream out() {
         return connection.out();
-    }
-
-    public @Nullable String header(String name) {
-        return head.header(name);
     }
 
     /** Wakes a blocked reader, which then fails. Idempotent. */

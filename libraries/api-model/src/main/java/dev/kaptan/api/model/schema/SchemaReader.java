@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.schema;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.schema.Schema.ListType;
 import dev.kaptan.api.model.schema.Schema.ValueType;
 
@@ -7,40 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
 /** Parses schemas from their OpenAPI JSON. */
 public final class SchemaReader {
-
-    private static final List<String> CONSTRAINTS =
-            List.of(
-                    "minimum",
-                    "maximum",
-                    "exclusiveMinimum",
-                    "exclusiveMaximum",
-                    "multipleOf",
-                    "minLength",
-                    "maxLength",
-                    "pattern",
-                    "minItems",
-                    "maxItems",
-                    "uniqueItems",
-                    "minProperties",
-                    "maxProperties",
-                    "nullable",
-                    "x-kubernetes-validations");
-
-    /**
-     * Shared, because almost none of the thousands of schemas have constraints. Never exposed for
-     * modification.
-     */
-    private static final ObjectNode UNCONSTRAINED = JsonNodeFactory.instance.objectNode();
 
     private final Function<String, Schema> definitions;
 
@@ -86,18 +61,17 @@ public final class SchemaReader {
                 properties(json.path("properties")),
                 json.has("items") ? read(json.get("items")) : null,
                 additionalProperties(json.path("additionalProperties")),
-                strings(json.path("required")),
+                Json.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 json.get("default"),
                 intOrString,
                 json.path("x-kubernetes-preserve-unknown-fields").asBoolean(false),
                 listType(json.path("x-kubernetes-list-type").asString("")),
-                strings(json.path("x-kubernetes-list-map-keys")),
+                Json.strings(json.path("x-kubernetes-list-map-keys")),
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
                 json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(strings(json.path(Schema.OMITTED_WHEN_EMPTY))),
-                constraints(json));
+                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))));
     }
 
     private Map<String, Schema> properties(JsonNode json) {
@@ -135,22 +109,5 @@ public final class SchemaReader {
 
     private static Set<String> patchStrategies(String list) {
         return list.isEmpty() ? Set.of() : Set.of(list.split(","));
-    }
-
-    private static List<String> strings(JsonNode array) {
-        return array.valueStream().map(node -> node.asString("")).toList();
-    }
-
-    private static ObjectNode constraints(JsonNode json) {
-        if (CONSTRAINTS.stream().noneMatch(json::has)) {
-            return UNCONSTRAINED;
-        }
-        ObjectNode found = JsonNodeFactory.instance.objectNode();
-        for (String name : CONSTRAINTS) {
-            if (json.has(name)) {
-                found.set(name, json.get(name));
-            }
-        }
-        return found;
     }
 }
