@@ -106,7 +106,7 @@ class WebConfiguration {
                         "/metrics",
                         new MetricsHandler(metrics),
                         LoginCodeHandler.PATH,
-                        new LoginCodeHandler(sessions, UserAuthenticationToken::current),
+                        new LoginCodeHandler(sessions),
                         "/**",
                         api));
     }

@@ -1,5 +1,14 @@
 package dev.kaptan.gateway.oidc;
 
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import java.util.stream.Collectors;
+import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSVerifier;
@@ -33,16 +42,17 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     /** Upstream's clock skew allowance, applied only to {@code nbf}. */
     private static final Duration LEEWAY = Duration.ofMinutes(5);
 
-    private record TrustedIssuer(OidcIssuer issuer, JwksCache keys) {}
+    private record TrustedIssuer(OidcIssuer issuer, JwksSource keys, JwtDecoder decoder) {}
 
     private final Map<String, TrustedIssuer> issuers = new HashMap<>();
     private final Clock clock;
 
     OidcAuthenticator(
-            Collection<OidcIssuer> trusted, Function<OidcIssuer, JwksCache> keys, Clock clock) {
+            Collection<OidcIssuer> trusted, Function<OidcIssuer, JwksSource> keys, Clock clock) {
         this.clock = clock;
         for (OidcIssuer issuer : trusted) {
-            issuers.put(issuer.url(), new TrustedIssuer(issuer, keys.apply(issuer)));
+            JwksSource source = keys.apply(issuer);
+issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, source)));
         }
     }
 
@@ -55,18 +65,18 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         return new OidcAuthenticator(
                 trusted,
                 issuer -> {
-                    JwksCache known = before == null ? null : before.keysOf(issuer);
+                    JwksSource known = before == null ? null : before.keysOf(issuer);
                     return known == null
-                            ? new JwksCache(
+                            ? new JwksSource(
                                     issuer,
                                     OidcProviderClient.of(issuer.authorities()),
-                                    System::nanoTime)
+                                    clock)
                             : known;
                 },
                 clock);
     }
 
-    private @Nullable JwksCache keysOf(OidcIssuer issuer) {
+    private @Nullable JwksSource keysOf(OidcIssuer issuer) {
         TrustedIssuer known = issuers.get(issuer.url());
         return known != null
                         && known.issuer().discovery().equals(issuer.discovery())
@@ -83,14 +93,12 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         }
         try {
             SignedJWT jwt = SignedJWT.parse(token);
-            JWTClaimsSet claims = jwt.getJWTClaimsSet();
-            TrustedIssuer trusted =
-                    claims.getIssuer() == null ? null : issuers.get(claims.getIssuer());
+            String issuer = jwt.getJWTClaimsSet().getIssuer();
+            TrustedIssuer trusted = issuer == null ? null : issuers.get(issuer);
             if (trusted == null) {
                 return null;
             }
-            requireSigned(jwt, trusted);
-            requireValidTimeAndAudience(claims, trusted.issuer());
+            requireValidTimeAndAudience(decode(jwt, trusted), trusted.issuer());
             var tree = Json.parseObject(jwt.getPayload().toBytes());
             return new Identity(trusted.issuer().rules().user(tree), audiences);
         } catch (ParseException e) {
@@ -98,60 +106,46 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         }
     }
 
-    private static void requireSigned(SignedJWT jwt, TrustedIssuer trusted) {
+    /** The decoder checks only the signature, and like upstream accepts any {@code typ} header. */
+    private static JwtDecoder decoder(OidcIssuer issuer, JwksSource keys) {
+        var algorithms =
+                issuer.algorithms().stream().map(JWSAlgorithm::parse).collect(Collectors.toSet());
+        var processor = new DefaultJWTProcessor<SecurityContext>();
+        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(algorithms, keys));
+        processor.setJWSTypeVerifier((_, _) -> {});
+        processor.setJWTClaimsSetVerifier((_, _) -> {});
+        var decoder = new NimbusJwtDecoder(processor);
+        decoder.setJwtValidator(_ -> OAuth2TokenValidatorResult.success());
+        return decoder;
+    }
+
+    private static Jwt decode(SignedJWT jwt, TrustedIssuer trusted) {
         JWSAlgorithm algorithm = jwt.getHeader().getAlgorithm();
         if (!trusted.issuer().algorithms().contains(algorithm.getName())) {
             throw new InvalidTokenException("signatures with " + algorithm + " are not accepted");
         }
-        JwksCache keys = trusted.keys();
-        if (!isSigned(jwt, keys) && !(keys.refreshAndCompare() && isSigned(jwt, keys))) {
-            throw new InvalidTokenException("invalid signature");
+        try {
+            return trusted.keys().withRefresh(() -> trusted.decoder().decode(jwt.getParsedString()));
+        } catch (JwtException e) {
+            throw new InvalidTokenException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static boolean isSigned(SignedJWT jwt, JwksCache keys) {
-        for (JWK key : keys.of(jwt.getHeader())) {
-            try {
-                JWSVerifier verifier = verifier(key, jwt.getHeader().getAlgorithm());
-                if (verifier != null && jwt.verify(verifier)) {
-                    return true;
-                }
-            } catch (JOSEException e) {
-                throw new InvalidTokenException("invalid signature: " + e.getMessage());
-            }
-        }
-        return false;
-    }
-
-    /**
-     * The key type must match the algorithm, so that a public key is never used as a shared secret.
-     */
-    private static @Nullable JWSVerifier verifier(JWK key, JWSAlgorithm algorithm)
-            throws JOSEException {
-        return switch (key) {
-            case RSAKey rsa when JWSAlgorithm.Family.RSA.contains(algorithm) ->
-                    new RSASSAVerifier(rsa);
-            case ECKey ec when JWSAlgorithm.Family.EC.contains(algorithm) -> new ECDSAVerifier(ec);
-            default -> null;
-        };
-    }
-
-    private void requireValidTimeAndAudience(JWTClaimsSet claims, OidcIssuer issuer) {
+    /** Spring's timestamp validator would apply the clock skew allowance to {@code exp} too. */
+    private void requireValidTimeAndAudience(Jwt jwt, OidcIssuer issuer) {
         Instant now = clock.instant();
-        Date expires = claims.getExpirationTime();
-        if (expires == null || !expires.toInstant().isAfter(now)) {
+        Instant expires = jwt.getExpiresAt();
+        if (expires == null || !expires.isAfter(now)) {
             throw new InvalidTokenException("the token has expired");
         }
-        Date begins = claims.getNotBeforeTime();
-        if (begins != null && begins.toInstant().isAfter(now.plus(LEEWAY))) {
+        Instant begins = jwt.getNotBefore();
+        if (begins != null && begins.isAfter(now.plus(LEEWAY))) {
             throw new InvalidTokenException("the token is not valid yet");
         }
-        if (claims.getAudience().stream().noneMatch(issuer.audiences()::contains)) {
+        List<String> audiences = jwt.getAudience();
+        if (audiences == null || audiences.stream().noneMatch(issuer.audiences()::contains)) {
             throw new InvalidTokenException(
-                    "expected one of the audiences "
-                            + issuer.audiences()
-                            + " but got "
-                            + claims.getAudience());
+                    "expected one of the audiences " + issuer.audiences() + " but got " + audiences);
         }
     }
 }

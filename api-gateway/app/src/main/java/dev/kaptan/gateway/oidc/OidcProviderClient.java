@@ -19,11 +19,11 @@ final class OidcProviderClient {
 
     private OidcProviderClient() {}
 
-    static JwksCache.DocumentFetcher of(String authorities) {
+    static JwksSource.DocumentFetcher of(String authorities) {
         return of(authorities, ProxyEnvironment.FROM_PROCESS_ENV);
     }
 
-    static JwksCache.DocumentFetcher of(String authorities, ProxyEnvironment proxies) {
+    static JwksSource.DocumentFetcher of(String authorities, ProxyEnvironment proxies) {
         HttpClient client =
                 HttpClient.newBuilder()
                         .connectTimeout(CONNECT_TIMEOUT)
@@ -41,7 +41,7 @@ final class OidcProviderClient {
         var request = proxies.request(uri).build();
         var response = BoundedHttpCall.send(client, request, MAX_DOCUMENT_BYTES, TIMEOUT);
         if (response.statusCode() != 200) {
-            throw new IOException(uri + " answers " + response.statusCode());
+            throw new IOException(uri + " returned status " + response.statusCode());
         }
         return response.body();
     }

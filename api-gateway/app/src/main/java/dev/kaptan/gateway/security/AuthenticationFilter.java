@@ -1,8 +1,12 @@
 package dev.kaptan.gateway.security;
 
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.authentication.ProviderNotFoundException;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.AuthenticationException;
+import org.jspecify.annotations.Nullable;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.gateway.http.RequestContext;
-import dev.kaptan.gateway.security.RequestAuthenticator.AuthenticationResult;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -22,22 +26,22 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Authenticates requests with the first authenticator that accepts their credentials. Invalid
+ * Authenticates requests by their client certificate or else their bearer token. Invalid
  * credentials are rejected, even if anonymous requests are allowed.
  */
 final class AuthenticationFilter implements Filter {
 
     private static final Logger log = LoggerFactory.getLogger(AuthenticationFilter.class);
 
-    private final List<RequestAuthenticator> authenticators;
+    private final AuthenticationManager providers;
     private final Supplier<AnonymousAccess> anonymous;
     private final AuthenticationFailureThrottle failures;
 
     AuthenticationFilter(
-            List<RequestAuthenticator> authenticators,
+            AuthenticationManager providers,
             Supplier<AnonymousAccess> anonymous,
             AuthenticationFailureThrottle failures) {
-        this.authenticators = List.copyOf(authenticators);
+        this.providers = providers;
         this.anonymous = anonymous;
         this.failures = failures;
     }
@@ -45,20 +49,18 @@ final class AuthenticationFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        UserAuthenticationToken.set(user((HttpServletRequest) request));
+        authenticate((HttpServletRequest) request).setAsCurrent();
         chain.doFilter(request, response);
     }
 
-    private User user(HttpServletRequest request) {
+    private UserAuthenticationToken authenticate(HttpServletRequest request) {
         var rejected = new ArrayList<String>();
-        for (var authenticator : authenticators) {
-            switch (authenticator.authenticate(request)) {
-                case AuthenticationResult.Authenticated known -> {
-                    return known.user().authenticated();
-                }
-                case AuthenticationResult.NoCredentials() -> {}
-                case AuthenticationResult.Rejected(var reason) -> rejected.add(reason);
-            }
+        var user = verify(X509AuthenticationProvider.credentials(request), rejected);
+        if (user == null) {
+            user = verify(BearerToken.of(request), rejected);
+        }
+        if (user != null) {
+            return user;
         }
         if (!rejected.isEmpty()) {
             log.debug("Rejected credentials: {}", rejected);
@@ -68,6 +70,25 @@ final class AuthenticationFilter implements Filter {
         if (!anonymous.get().allows(RequestContext.of(request).info().path())) {
             throw new InsufficientAuthenticationException("no credentials");
         }
-        return User.anonymous();
+        return new UserAuthenticationToken(User.anonymous(), null);
+    }
+
+    /** Adds to {@code rejected} why credentials are invalid. The reason is not for the client. */
+    private @Nullable UserAuthenticationToken verify(
+            @Nullable Authentication credentials, List<String> rejected) {
+        if (credentials == null) {
+            return null;
+        }
+        try {
+            return UserAuthenticationToken.from(providers.authenticate(credentials));
+        } catch (ProviderNotFoundException e) {
+            // As in upstream, a valid certificate that names no user counts as no credentials.
+            if (credentials instanceof BearerToken) {
+                rejected.add("unknown bearer token");
+            }
+        } catch (AuthenticationException e) {
+            rejected.add(String.valueOf(e.getMessage()));
+        }
+        return null;
     }
 }

@@ -42,7 +42,7 @@ public final class CertificateExpiryMetricsFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        var until = ClientCertificateAttribute.expiry((HttpServletRequest) request);
+        var until = UserAuthenticationToken.currentCertificateExpiry();
         if (until != null) {
             remainingLifetime.record(Duration.between(clock.instant(), until).toSeconds());
         }

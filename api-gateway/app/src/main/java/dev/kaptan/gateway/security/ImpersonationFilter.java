@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.security;
 
+import org.springframework.security.core.context.SecurityContextHolder;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -17,32 +18,23 @@ import java.io.IOException;
  */
 final class ImpersonationFilter implements Filter {
 
-    private final AuthorizerAdapter authorizerAdapter;
+    private final RequestAuthorizationManager authorization;
 
-    ImpersonationFilter(AuthorizerAdapter authorizerAdapter) {
-        this.authorizerAdapter = authorizerAdapter;
+    ImpersonationFilter(RequestAuthorizationManager authorization) {
+        this.authorization = authorization;
     }
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        var http = (HttpServletRequest) request;
-        var impersonation = ImpersonationRequest.of(http);
+        var impersonation = ImpersonationRequest.of((HttpServletRequest) request);
         if (impersonation != null) {
-            authorize(impersonation);
-            UserAuthenticationToken.set(impersonation.user());
-            ClientCertificateAttribute.clear(http);
+            var caller = SecurityContextHolder.getContext();
+            for (var needed : impersonation.requiredPermissions()) {
+                authorization.verify(caller::getAuthentication, needed);
+            }
+            new UserAuthenticationToken(impersonation.user(), null).setAsCurrent();
         }
         chain.doFilter(request, response);
-    }
-
-    private void authorize(ImpersonationRequest impersonation) {
-        var caller = UserAuthenticationToken.current();
-        for (var needed : impersonation.requiredPermissions()) {
-            var decision = authorizerAdapter.decide(caller, needed);
-            if (!decision.isGranted()) {
-                throw new AuthorizationDeniedException("impersonation denied", decision);
-            }
-        }
     }
 }

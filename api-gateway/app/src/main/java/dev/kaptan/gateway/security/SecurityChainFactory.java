@@ -1,5 +1,8 @@
 package dev.kaptan.gateway.security;
 
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.ProviderManager;
+import java.util.function.Consumer;
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.Authorizer;
@@ -47,15 +50,10 @@ public final class SecurityChainFactory {
             @Nullable AuditFilter audit,
             Clock clock,
             List<Filter> flowControl) {
-        var authorizerAdapter = new AuthorizerAdapter(() -> engine.get().authorizer());
         var translation =
                 new ExceptionTranslationFilter(
                         SecurityErrorResponses::unauthorized, new NullRequestCache());
         translation.setAccessDeniedHandler(SecurityErrorResponses::forbidden);
-        var authenticators =
-                List.of(
-                        new X509Authenticator(clientAuthorities, clock),
-                        new BearerTokenAuthenticator(withServiceAccounts(tokens, engine, clock)));
         var filters = new ArrayList<Filter>();
         if (audit != null) {
             filters.add(audit);
@@ -63,21 +61,19 @@ public final class SecurityChainFactory {
         filters.add(translation);
         filters.add(
                 new AuthenticationFilter(
-                        authenticators,
+providers(engine, clientAuthorities, tokens, clock),
                         tokens.anonymous(),
                         new AuthenticationFailureThrottle(System::nanoTime, Thread::sleep)));
         if (audit != null) {
             filters.add(audit.afterAuthentication());
         }
-        filters.add(new ImpersonationFilter(authorizerAdapter));
+        filters.add(new ImpersonationFilter(new RequestAuthorizationManager(() -> engine.get().authorizer())));
         if (audit != null) {
             filters.add(audit.afterImpersonation());
         }
         filters.addAll(flowControl);
         filters.add(
-                authorization(
-                        new AuthorizerAdapter(
-                                () -> withAuditAnnotations(engine.get().authorizer()))));
+                authorization(() -> withAuditAnnotations(engine.get().authorizer())));
         var proxy =
                 new FilterChainProxy(
                         new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));
@@ -96,23 +92,24 @@ public final class SecurityChainFactory {
         };
     }
 
-    private static AuthorizationFilter authorization(AuthorizerAdapter authorizerAdapter) {
-        AuthorizationManager<HttpServletRequest> manager =
-                (authentication, request) -> decide(authorizerAdapter, request);
-        return new AuthorizationFilter(manager);
+    private static AuthorizationFilter authorization(Supplier<Authorizer> authorizer) {
+        var manager = new RequestAuthorizationManager(authorizer);
+        return new AuthorizationFilter(
+                (user, request) -> manager.authorize(user, RequestContext.of(request).info()));
     }
 
-    private static AuthorizationResult decide(
-            AuthorizerAdapter authorizerAdapter, HttpServletRequest request) {
-        return authorizerAdapter.decide(
-                UserAuthenticationToken.current(), RequestContext.of(request).info());
-    }
-
-    private static List<TokenAuthenticator> withServiceAccounts(
-            AuthenticatorConfig tokens, Supplier<ApiServer> engine, Clock clock) {
-        var all = new ArrayList<>(tokens.local());
-        all.add(new CachingTokenAuthenticator(() -> engine.get().tokens(), clock));
-        all.addAll(tokens.remote());
-        return all;
+    /** Creates one provider per authentication mechanism, in the order in which they are tried. */
+    private static ProviderManager providers(
+            Supplier<ApiServer> engine,
+            Supplier<List<X509Certificate>> clientAuthorities,
+            AuthenticatorConfig tokens,
+            Clock clock) {
+        var authenticators = new ArrayList<>(tokens.local());
+        authenticators.add(new CachingTokenAuthenticator(() -> engine.get().tokens(), clock));
+        authenticators.addAll(tokens.remote());
+        var providers = new ArrayList<AuthenticationProvider>();
+        providers.add(new X509AuthenticationProvider(clientAuthorities, clock));
+        authenticators.forEach(each -> providers.add(new BearerTokenAuthenticationProvider(each)));
+        return new ProviderManager(providers);
     }
 }

@@ -31,7 +31,7 @@ final class SecurityErrorResponses {
             throws IOException {
         if (cause instanceof AuthorizationDeniedException denied
                 && denied.getAuthorizationResult()
-                        instanceof AuthorizerAdapter.DeniedResult rejection) {
+                        instanceof RequestAuthorizationManager.DeniedResult rejection) {
             StatusWriter.write(rejection.status(), request, response);
             return;
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.security;
 
+import org.springframework.security.core.Authentication;
+import java.time.Instant;
 import dev.kaptan.api.engine.authentication.User;
 
 import org.jspecify.annotations.Nullable;
@@ -17,25 +19,34 @@ public final class UserAuthenticationToken extends AbstractAuthenticationToken {
     private static final long serialVersionUID = 1L;
 
     private final transient User user;
+    private final @Nullable Instant certificateExpiry;
 
-    UserAuthenticationToken(User user) {
+    UserAuthenticationToken(User user, @Nullable Instant certificateExpiry) {
         super(AuthorityUtils.NO_AUTHORITIES);
         this.user = user;
+        this.certificateExpiry = certificateExpiry;
         super.setAuthenticated(true);
     }
 
     /** Returns the user of the current thread's request. */
     public static User current() {
-        if (SecurityContextHolder.getContext().getAuthentication()
-                instanceof UserAuthenticationToken known) {
-            return known.user;
+        return from(SecurityContextHolder.getContext().getAuthentication()).user;
+    }
+
+    /** Returns null unless the current user authenticated with their own client certificate. */
+    public static @Nullable Instant currentCertificateExpiry() {
+        return from(SecurityContextHolder.getContext().getAuthentication()).certificateExpiry;
+    }
+
+    static UserAuthenticationToken from(@Nullable Authentication authentication) {
+        if (authentication instanceof UserAuthenticationToken known) {
+            return known;
         }
         throw new IllegalStateException("the request was not authenticated");
     }
 
-    static void set(User user) {
-        SecurityContextHolder.setContext(
-                new SecurityContextImpl(new UserAuthenticationToken(user)));
+    void setAsCurrent() {
+        SecurityContextHolder.setContext(new SecurityContextImpl(this));
     }
 
     @Override

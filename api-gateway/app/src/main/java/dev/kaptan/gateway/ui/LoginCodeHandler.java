@@ -2,7 +2,7 @@ package dev.kaptan.gateway.ui;
 
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.security.ClientCertificateAttribute;
+import dev.kaptan.gateway.security.UserAuthenticationToken;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -23,11 +23,9 @@ public final class LoginCodeHandler implements HttpRequestHandler {
     public static final String PATH = WebUiFilter.PATH + "/codes";
 
     private final WebUiSessions sessions;
-    private final Supplier<User> user;
 
-    public LoginCodeHandler(WebUiSessions sessions, Supplier<User> user) {
+    public LoginCodeHandler(WebUiSessions sessions) {
         this.sessions = sessions;
-        this.user = user;
     }
 
     @Override
@@ -36,12 +34,12 @@ public final class LoginCodeHandler implements HttpRequestHandler {
         if (!request.getMethod().equals("POST")) {
             throw ApiException.methodNotAllowed();
         }
-        var until = ClientCertificateAttribute.expiry(request);
+        var until = UserAuthenticationToken.currentCertificateExpiry();
         if (until == null) {
             throw ApiException.badRequest(
                     "login codes require a client certificate: log in with your token instead");
         }
         SecretResponseWriter.write(
-                "code", sessions.issueCode(new SessionUser(user.get(), until)), response);
+                "code", sessions.issueCode(new SessionUser(UserAuthenticationToken.current(), until)), response);
     }
 }

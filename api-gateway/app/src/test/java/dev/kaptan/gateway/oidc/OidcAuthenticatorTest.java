@@ -47,7 +47,7 @@ class OidcAuthenticatorTest {
 
     private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
-    private final AtomicLong nanos = new AtomicLong(1);
+    private final AtomicLong seconds = new AtomicLong();
     private final AtomicInteger fetches = new AtomicInteger();
     private ECKey key = key("one");
     private volatile boolean providerDown;
@@ -88,7 +88,7 @@ class OidcAuthenticatorTest {
     private OidcAuthenticator tokens(String mappings) {
         return new OidcAuthenticator(
                 issuers(mappings),
-                issuer -> new JwksCache(issuer, this::document, nanos::get),
+                issuer -> new JwksSource(issuer, this::document, () -> NOW.plusSeconds(seconds.get())),
                 CLOCK);
     }
 
@@ -195,6 +195,7 @@ class OidcAuthenticatorTest {
                 claims().notBeforeTime(Date.from(NOW.plusSeconds(600))).build(),
                 "not valid yet");
         assertRejected(tokens, claims().audience("other").build(), "expected one of the audiences");
+        assertRejected(tokens, claims().audience(List.of()).build(), "expected one of the audiences");
         assertRejected(tokens, claims().subject(null).build(), "no user name");
         assertRejected(
                 tokens(
@@ -210,7 +211,7 @@ class OidcAuthenticatorTest {
         OidcAuthenticator tokens = defaultAuthenticator();
         String forged = signed(key("one"), claims().build());
         assertThatThrownBy(() -> tokens.authenticate(forged, List.of()))
-                .hasMessageContaining("invalid signature");
+                .hasMessageContaining("Invalid signature");
         var shared = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims().build());
         shared.sign(new MACSigner(new byte[32]));
         assertThatThrownBy(() -> tokens.authenticate(shared.serialize(), List.of()))
@@ -236,12 +237,28 @@ class OidcAuthenticatorTest {
             assertThatThrownBy(() -> tokens.authenticate(unknown, List.of()))
                     .hasMessageContaining("has no key unknown");
         }
-        assertThat(fetches).hasValue(2);
+        assertThat(fetches).as("two documents, twice per interval").hasValue(4);
 
         key = key("two");
-        nanos.addAndGet(11_000_000_000L);
+        seconds.addAndGet(11);
         user(tokens, signed(key, claims().build()));
-        assertThat(fetches).hasValue(4);
+        assertThat(fetches).hasValue(6);
+    }
+
+    @Test
+    void aRevokedKeyStopsWorkingAfterTenMinutes() throws JOSEException {
+        OidcAuthenticator tokens = defaultAuthenticator();
+        String token = signed(key, claims().build());
+        user(tokens, token);
+        key = key("two");
+        seconds.addAndGet(601);
+        long end = System.nanoTime() + 60_000_000_000L;
+        assertThatThrownBy(() -> {
+                    while (System.nanoTime() < end) {
+                        tokens.authenticate(token, List.of());
+                    }
+                })
+                .hasMessageContaining("has no key one");
     }
 
     /** Some providers use no key ID, or reuse the same ID after a restart. */
@@ -250,7 +267,7 @@ class OidcAuthenticatorTest {
         OidcAuthenticator tokens = defaultAuthenticator();
         user(tokens, signed(key, claims().build()));
         key = key("one");
-        nanos.addAndGet(11_000_000_000L);
+        seconds.addAndGet(11);
         user(tokens, signed(key, claims().build()));
         assertThat(fetches).hasValue(4);
     }
@@ -273,10 +290,12 @@ class OidcAuthenticatorTest {
         OidcAuthenticator tokens = defaultAuthenticator();
         user(tokens, signed(key, claims().build()));
         providerDown = true;
-        nanos.addAndGet(11_000_000_000L);
+        seconds.addAndGet(11);
         String unknown = signed(key("unknown"), claims().build());
         assertThatThrownBy(() -> tokens.authenticate(unknown, List.of()))
                 .hasMessageContaining("connection refused");
+        user(tokens, signed(key, claims().build()));
+        seconds.addAndGet(7 * 24 * 3600);
         user(tokens, signed(key, claims().build()));
     }
 

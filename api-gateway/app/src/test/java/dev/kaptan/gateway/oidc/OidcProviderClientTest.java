@@ -50,7 +50,7 @@ class OidcProviderClientTest {
     }
 
     /** The client times out after a few seconds, which the first call may exceed on a busy host. */
-    private static byte[] fetchWithRetries(JwksCache.DocumentFetcher documents, URI uri)
+    private static byte[] fetchWithRetries(JwksSource.DocumentFetcher documents, URI uri)
             throws Exception {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {

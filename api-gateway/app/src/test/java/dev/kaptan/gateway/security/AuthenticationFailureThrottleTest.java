@@ -3,8 +3,11 @@ package dev.kaptan.gateway.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.ProviderManager;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.gateway.security.RequestAuthenticator.AuthenticationResult;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -19,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 class AuthenticationFailureThrottleTest {
 
+    private static final TokenAuthenticator.Identity ANN = new TokenAuthenticator.Identity(User.of("ann"), List.of());
     private static final String PROXY = "192.0.2.1";
 
     private final AtomicLong now = new AtomicLong();
@@ -63,17 +67,33 @@ class AuthenticationFailureThrottleTest {
         assertThat(pauses).containsExactly(1000L);
     }
 
+    @Test
+    void aRejectedTokenIsNotPassedToTheNextProvider() {
+        var filter =
+                filter(
+                        (token, audiences) -> {
+                            throw new TokenAuthenticator.InvalidTokenException("expired");
+                        },
+                        (token, audiences) -> ANN);
+
+        assertThatThrownBy(() -> filter.doFilter(from(PROXY, "expired"), null, null))
+                .isInstanceOf(BadCredentialsException.class);
+    }
+
+    private AuthenticationFilter filter(TokenAuthenticator... authenticators) {
+        var providers =
+                Stream.of(authenticators)
+                        .<AuthenticationProvider>map(BearerTokenAuthenticationProvider::new);
+        return new AuthenticationFilter(
+                new ProviderManager(providers.toList()),
+                () -> AnonymousAccess.everywhere(true),
+                failures);
+    }
+
     /** Many clients may share an address, and one of them may be misconfigured. */
     @Test
     void validCredentialsAreNeverDelayed() throws Exception {
-        var filter =
-                new AuthenticationFilter(
-                        List.of(request ->
-                                request.getHeader("Authorization").equals("good")
-                                        ? new AuthenticationResult.Authenticated(User.of("ann"))
-                                        : new AuthenticationResult.Rejected("unknown")),
-                        () -> AnonymousAccess.everywhere(true),
-                        failures);
+        var filter = filter((token, audiences) -> token.equals("good") ? ANN : null);
         for (int i = 0; i < 30; i++) {
             assertThatThrownBy(() -> filter.doFilter(from(PROXY, "bad"), null, null))
                     .isInstanceOf(BadCredentialsException.class);
@@ -98,7 +118,7 @@ class AuthenticationFailureThrottleTest {
                         (proxy, method, arguments) ->
                                 switch (method.getName()) {
                                     case "getRemoteAddr" -> address;
-                                    case "getHeader" -> token;
+                                    case "getHeader" -> "Bearer " + token;
                                     default -> null;
                                 });
     }

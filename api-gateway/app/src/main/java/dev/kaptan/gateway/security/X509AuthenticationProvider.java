@@ -1,5 +1,10 @@
 package dev.kaptan.gateway.security;
 
+import org.springframework.security.core.Authentication;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.tls.TlsContexts;
@@ -25,7 +30,7 @@ import javax.net.ssl.X509TrustManager;
  * Authenticates X.509 client certificates: the common name is the user, and the organizations are
  * the groups. The TLS handshake itself accepts any certificate.
  */
-final class X509Authenticator implements RequestAuthenticator {
+final class X509AuthenticationProvider implements AuthenticationProvider {
 
     private static final String CHAIN = "jakarta.servlet.request.X509Certificate";
     private static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
@@ -52,30 +57,36 @@ final class X509Authenticator implements RequestAuthenticator {
     }
 
     /** The result of verifying a chain, and when it expires. */
-    private record CachedVerification(AuthenticationResult authenticationResult, Instant until) {}
+    private record CachedVerification(@Nullable Authentication result, Instant until) {}
 
     /**
      * @param authorities the client CAs; a different list instance signals a change
      */
-    X509Authenticator(Supplier<List<X509Certificate>> authorities, Clock clock) {
+    X509AuthenticationProvider(Supplier<List<X509Certificate>> authorities, Clock clock) {
         this.clock = clock;
         this.trust = new DerivedValue<>(authorities, TrustState::in);
     }
 
+    /** Returns the request's unverified certificate chain, if it has one. */
+    static @Nullable Authentication credentials(HttpServletRequest request) {
+        return request.getAttribute(CHAIN) instanceof X509Certificate[] chain && chain.length > 0
+                ? new PreAuthenticatedAuthenticationToken(chain[0].getSubjectX500Principal(), chain)
+                : null;
+    }
+
     @Override
-    public AuthenticationResult authenticate(HttpServletRequest request) {
-        if (!(request.getAttribute(CHAIN) instanceof X509Certificate[] chain)
-                || chain.length == 0) {
-            return new AuthenticationResult.NoCredentials();
-        }
+    public boolean supports(Class<?> credentials) {
+        return credentials == PreAuthenticatedAuthenticationToken.class;
+    }
+
+    /** Returns null for a valid certificate that names no user. */
+    @Override
+    public @Nullable Authentication authenticate(Authentication credentials) {
         try {
-            var result = verify(chain);
-            if (result.authenticationResult instanceof AuthenticationResult.Authenticated) {
-                ClientCertificateAttribute.set(request, result.until);
-            }
-            return result.authenticationResult;
+            var chain = (X509Certificate[]) Objects.requireNonNull(credentials.getCredentials());
+            return verify(chain).result();
         } catch (CertificateException e) {
-            return new AuthenticationResult.Rejected("client certificate: " + e.getMessage());
+            throw new RejectedCredentialsException("client certificate: " + e.getMessage());
         }
     }
 
@@ -86,19 +97,13 @@ final class X509Authenticator implements RequestAuthenticator {
             return known;
         }
         now.manager().checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
-        var result = new CachedVerification(toResult(chain[0]), earliestExpiry(chain));
-        cache(chain[0], result, now.verified());
-        return result;
-    }
-
-    private static void cache(
-            X509Certificate leaf,
-            CachedVerification result,
-            Map<X509Certificate, CachedVerification> verified) {
-        if (verified.size() >= MAX_CACHED) {
-            verified.clear();
+        var until = earliestExpiry(chain);
+        var result = new CachedVerification(toResult(chain[0], until), until);
+        if (now.verified().size() >= MAX_CACHED) {
+            now.verified().clear();
         }
-        verified.put(leaf, result);
+        now.verified().put(chain[0], result);
+        return result;
     }
 
     private static Instant earliestExpiry(X509Certificate[] chain) {
@@ -108,26 +113,19 @@ final class X509Authenticator implements RequestAuthenticator {
                 .orElseThrow();
     }
 
-    private static AuthenticationResult toResult(X509Certificate leaf) {
+    private static @Nullable Authentication toResult(X509Certificate leaf, Instant until)
+            throws CertificateException {
         var subject = CertificateSubject.of(leaf.getSubjectX500Principal());
         if (subject.commonNames().size() > 1) {
-            return new AuthenticationResult.Rejected(
-                    "client certificate: it has several common names");
+            throw new CertificateException("it has several common names");
         }
-        var user = subject.user();
-        if (user == null) {
-            return new AuthenticationResult.NoCredentials();
+        var name = subject.user();
+        if (name == null) {
+            return null;
         }
-        var extra = Map.of(CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint(leaf)));
-        return new AuthenticationResult.Authenticated(
-                new User(user, "", subject.organizations(), extra));
-    }
-
-    private static String fingerprint(X509Certificate leaf) {
-        try {
-            return HexFormat.of().formatHex(Sha256.of(leaf.getEncoded()));
-        } catch (CertificateException e) {
-            throw new IllegalStateException(e);
-        }
+        var fingerprint = HexFormat.of().formatHex(Sha256.of(leaf.getEncoded()));
+        var extra = Map.of(CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint));
+        var user = new User(name, "", subject.organizations(), extra);
+        return new UserAuthenticationToken(user.authenticated(), until);
     }
 }

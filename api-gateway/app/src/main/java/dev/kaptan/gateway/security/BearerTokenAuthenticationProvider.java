@@ -1,0 +1,36 @@
+package dev.kaptan.gateway.security;
+
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.core.Authentication;
+
+import java.util.List;
+
+/**
+ * Authenticates one kind of bearer token. The authenticator has no Spring types, because the engine
+ * also calls it for TokenReviews.
+ */
+record BearerTokenAuthenticationProvider(TokenAuthenticator authenticator)
+        implements AuthenticationProvider {
+
+    @Override
+    public boolean supports(Class<?> credentials) {
+        return credentials == BearerToken.class;
+    }
+
+    @Override
+    public @Nullable Authentication authenticate(Authentication credentials) {
+        try {
+            var token = ((BearerToken) credentials).getCredentials();
+            var identity = authenticator.authenticate(token, List.of());
+            return identity == null
+                    ? null
+                    : new UserAuthenticationToken(identity.user().authenticated(), null);
+        } catch (InvalidTokenException e) {
+            throw new RejectedCredentialsException("bearer token: " + e.getMessage());
+        }
+    }
+}
