@@ -88,6 +88,7 @@
     <!-- 10.26.5 to 10.28.1 take objects of JSON for markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
+    <xterm.version>4.9.0</xterm.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <!-- What standalone's clusters keep their state in: ours or, with the profile on-etcd, etcd. -->
     <kaptan.it.store>ours</kaptan.it.store>
@@ -133,6 +134,11 @@
         <groupId>org.mvnpm</groupId>
         <artifactId>htm</artifactId>
         <version>${htm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>xterm</artifactId>
+        <version>${xterm.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>

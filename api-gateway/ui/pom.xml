@@ -29,5 +29,10 @@
       <artifactId>htm</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>xterm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -14,6 +14,9 @@ class WebUiTerminalTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
     private static final String TERMINAL = ".terminal textarea";
+    private static final String SCREEN = ".xterm-accessibility-tree";
+    private static final String ROWS = "document.querySelector('" + SCREEN + "').children.length";
+    private static final String TAB = "\uE004";
     private static final String CONTROL = "\uE009";
     private static final String ENTER = "\uE007";
     private static final String UP = "\uE013";
@@ -74,30 +77,30 @@ class WebUiTerminalTest {
             browser.open(cluster.loginLink());
             browser.awaitText(".overview", "Overview");
             browser.open(cluster.uiUri("/object/core/pods/default/web/shell"));
-            browser.awaitText(".terminal", "$");
+            browser.awaitText(SCREEN, "$");
             shell.awaitReceived("4:{\"Width\":");
             assertThat(agent.requestHeads)
                     .as("the shell ends with its page")
                     .anyMatch(head -> head.contains("&tty=1&") && head.contains("&hangUp=1 "));
 
-            browser.type(TERMINAL, "vi" + ENTER + UP);
-            shell.awaitReceived("0:v0:i0:\r0:\u001b[A");
+            browser.type(TERMINAL, "vI" + TAB + ENTER + UP);
+            shell.awaitReceived("0:v0:I0:\t0:\r0:\u001b[A");
             shell.write("\u001b[?1049h\u001b[?1h\u001b[H\u001b[31m" + MARKUP);
-            browser.awaitText(".terminal .now span", MARKUP);
+            browser.awaitText(SCREEN, MARKUP);
             browser.type(TERMINAL, UP);
             shell.awaitReceived("0:\u001bOA");
 
-            var size = browser.evaluate("document.querySelectorAll('.terminal .now .row').length");
+            var size = browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + size + "}");
             browser.screenshot(900, 700);
             browser.awaitValue(
-                    "document.querySelectorAll('.terminal .now .row').length < " + size, "true");
+                    ROWS + " < " + size, "true");
             var smaller =
-                    browser.evaluate("document.querySelectorAll('.terminal .now .row').length");
+                    browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + smaller + "}");
             browser.screenshot(1200, 1600);
 
-            boundsTheScrollback(browser);
+            survivesAFloodOfQueries(browser);
 
             browser.type(TERMINAL, CONTROL + ENTER);
             assertThat(browser.evaluate("document.activeElement.tagName")).isEqualTo("BUTTON");
@@ -107,16 +110,16 @@ class WebUiTerminalTest {
     }
 
     /** The program queries the terminal's identity on every line and never reads the replies. */
-    private static void boundsTheScrollback(HeadlessBrowser browser) throws Exception {
+    private static void survivesAFloodOfQueries(HeadlessBrowser browser) throws Exception {
         shell.write("\u001b[?1049l\u001b[0m");
         for (int i = 0; i < 20; i++) {
             shell.write("\u001b[32mgreen\u001b[m line\u001b[c\r\n".repeat(1000));
         }
         shell.write("the end");
-        browser.awaitText(".terminal .now", "the end");
-        browser.awaitText(".terminal .past", "green line");
-        var rows = "document.querySelectorAll('.terminal .past .row').length";
-        browser.awaitValue(rows, "2000");
+        browser.awaitText(SCREEN, "the end");
+        browser.awaitText(SCREEN, "green line");
+        var lines = "document.querySelector('%s > *').ariaSetSize".formatted(SCREEN);
+        browser.awaitValue(lines + " - " + ROWS, "2000");
         browser.type(TERMINAL, CONTROL + "c");
         shell.awaitReceived("0:\u0003");
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Builds the web UI's <a href="https://www.w3.org/TR/CSP3/">Content Security Policy</a>, which
  * allows scripts, styles and requests only from this server. The only inline script is the import
  * map, which browsers require to be inline, and the policy allows it by hash. Text can never become
- * markup ({@code require-trusted-types-for}).
+ * markup ({@code require-trusted-types-for}): the only Trusted Types policy, in {@code terminal.js}, accepts one constant string.
  */
 final class WebUiContentSecurityPolicy {
 
@@ -34,7 +34,7 @@ final class WebUiContentSecurityPolicy {
                         .formatted(hash(imports.group(1)))
                 + " style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none';"
                 + " frame-ancestors 'none'; require-trusted-types-for 'script';"
-                + " trusted-types 'none'";
+                + " trusted-types default";
     }
 
     private static String read(String page) {

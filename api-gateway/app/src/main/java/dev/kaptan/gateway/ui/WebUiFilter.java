@@ -54,12 +54,18 @@ public final class WebUiFilter implements Filter {
             case "hooks.js" -> preact() + "hooks/dist/hooks.module.js";
             case "htm.js" ->
                     WebJars.directory("org.mvnpm", "htm", "_static") + "dist/htm.module.js";
+            case "xterm.js" -> xterm() + "lib/xterm.js";
+            case "xterm.css" -> xterm() + "css/xterm.css";
             default -> ownResource(name);
         };
     }
 
     private static String preact() {
         return WebJars.directory("org.webjars.npm", "preact", "webjars");
+    }
+
+    private static String xterm() {
+        return WebJars.directory("org.webjars.npm", "xterm", "webjars");
     }
 
     private static @Nullable String ownResource(String name) {

@@ -5,7 +5,7 @@ import { request } from "./api.js";
 import { containersOf, usualContainer } from "./logs.js";
 import { html } from "./markup.js";
 import { token } from "./session.js";
-import { openTerminal } from "./terminal.js";
+import { loadTerminal, openTerminal } from "./terminal.js";
 import { t } from "./words.js";
 
 const STDIN = 0;
@@ -17,6 +17,9 @@ const PACE = 2_000_000;
 
 /** Bytes that may wait to be sent before answers to the program are dropped: it could ask without reading. */
 const MOST_ANSWERS = 4096;
+
+/** The terminal's replies to queries for its identity, status and cursor position. */
+const REPLY = /^\x1b\[[?>]?[\d;]*[cnR]$/;
 
 /** Bytes of a message: what is pasted may be long. */
 const MOST_SENT = 16_384;
@@ -47,12 +50,11 @@ const whyRefused = async url => {
 };
 
 /** Channels are told by the first byte of a message. */
-const connect = (path, container, { size, write, say }) => {
+const connect = (path, container, terminal, say) => {
   const url = urlOf(path, container);
   const address = new URL(url);
   address.protocol = url.protocol.replace("http", "ws");
   const socket = new WebSocket(address, protocols());
-  const decoder = new TextDecoder();
   const encoder = new TextEncoder();
   let opened = false;
   let reason = "";
@@ -62,11 +64,13 @@ const connect = (path, container, { size, write, say }) => {
       socket.send(new Uint8Array([channel, ...bytes.subarray(at, at + MOST_SENT)]));
     }
   };
-  const resize = (columns, rows) => send(SIZE, JSON.stringify({ Width: columns, Height: rows }));
+  const resize = () => send(SIZE, JSON.stringify({ Width: terminal.cols, Height: terminal.rows }));
+  terminal.onResize(resize);
+  terminal.onData(text => (socket.bufferedAmount < MOST_ANSWERS || !REPLY.test(text)) && send(STDIN, text));
   socket.binaryType = "arraybuffer";
   socket.onopen = () => {
     opened = true;
-    resize(...size());
+    resize();
   };
   socket.onmessage = ({ data }) => {
     const [channel] = new Uint8Array(data, 0, 1);
@@ -75,19 +79,14 @@ const connect = (path, container, { size, write, say }) => {
       const { status, message } = JSON.parse(new TextDecoder().decode(bytes));
       reason = status === "Success" ? "" : message;
     } else {
-      write(decoder.decode(bytes, { stream: true }));
+      terminal.write(bytes);
     }
   };
   socket.onclose = async () => say([t("The shell has ended."), opened ? reason : await whyRefused(url)].filter(Boolean).join(" "));
-  return {
-    resize,
-    type: text => send(STDIN, text),
-    answer: text => socket.bufferedAmount < MOST_ANSWERS && send(STDIN, text),
-    leave: () => {
-      socket.onclose = null;
-      socket.onmessage = null;
-      socket.close();
-    },
+  return () => {
+    socket.onclose = null;
+    socket.onmessage = null;
+    socket.close();
   };
 };
 
@@ -97,28 +96,31 @@ const warn = event => event.preventDefault();
 const Session = ({ path, container, left }) => {
   const [ended, say] = useState("");
   const box = useRef();
+  const [loaded, setLoaded] = useState(false);
   useEffect(() => {
-    let shell;
-    const terminal = openTerminal(box.current, {
-      name: t("Terminal of {0}. Ctrl-Enter leaves it.", container),
-      send: (text, isAnswer) => (isAnswer ? shell.answer(text) : shell.type(text)),
-      resized: (...size) => shell?.resize(...size),
-      left,
-    });
-    const end = text => {
+    loadTerminal().then(() => setLoaded(true), failure => say(failure.message));
+  }, []);
+  useEffect(() => {
+    if (!loaded) {
+      return undefined;
+    }
+    const terminal = openTerminal(box.current, { label: t("Terminal of {0}. Ctrl-Enter leaves it.", container), onEscape: left });
+    if (!document.activeElement?.matches("select")) {
+      terminal.focus();
+    }
+    const disconnect = connect(path, container, terminal, text => {
       removeEventListener("beforeunload", warn);
       say(text);
-    };
-    shell = connect(path, container, { size: terminal.size, write: terminal.write, say: end });
+    });
     addEventListener("beforeunload", warn);
     return () => {
       removeEventListener("beforeunload", warn);
-      shell.leave();
-      terminal.end();
+      disconnect();
+      terminal.dispose();
     };
-  }, []);
+  }, [loaded]);
   return html`${ended && html`<p class="notice" role="status">${ended}</p>`}
-    <div class="terminal" ref=${box} tabindex="-1"></div>`;
+    <div class="terminal" ref=${box}></div>`;
 };
 
 export const Shell = ({ pod, path }) => {

@@ -1,162 +1,117 @@
-// A terminal in a box of the page: a screen, and the keys and sizes that its program gets.
-import { IS_MAC, pasted, sentBy } from "./keys.js";
-import { paperOf, selectedText } from "./paper.js";
-import { Screen } from "./screen.js";
-import { Reader } from "./sequences.js";
+// Sets up xterm.js (https://xtermjs.org) for output from untrusted containers.
+import { wcwidth } from "./width.js";
 
-const SETTLED = 100;
-const LEAST = [10, 3];
-const MOST = [500, 200];
-const DIGITS = 50;
+const SCROLLBACK_LINES = 2000;
+const RESIZE_DELAY_MS = 100;
+const SCROLLBAR_PX = 16;
+const IS_MAC = navigator.platform.startsWith("Mac");
+const ANSI_COLORS = ["Black", "Red", "Green", "Yellow", "Blue", "Magenta", "Cyan", "White"];
 
-/** Pixels of a turning wheel that stand for a line. */
-const LINE = 30;
+/** Final bytes of the control sequences for which xterm.js loops or allocates as often as the program asks. */
+const REPEATED_SEQUENCES = "bILMSTZ";
+const MAX_REPEATS = 1000;
 
-const canvas = document.createElement("canvas").getContext("2d");
+// xterm.js assigns this one string to innerHTML. The browser rejects every other string.
+globalThis.trustedTypes?.createPolicy("default", { createHTML: markup => (markup === "&nbsp;" ? markup : null) });
 
-/** The colour as "#rrggbb", whatever the style sheet says. */
-const plainColour = colour => {
-  canvas.fillStyle = colour;
-  return canvas.fillStyle;
+/** Loads xterm.js, which is larger than the rest of the web UI. Call it before openTerminal. */
+export const loadTerminal = () => import("./xterm.js");
+
+/** xterm.js draws on a canvas, so it needs the style sheet's colors resolved. */
+const themeOf = container => {
+  const probe = container.appendChild(document.createElement("span"));
+  const color = variable => {
+    probe.style.color = `var(--${variable})`;
+    return `#${getComputedStyle(probe).color.match(/\d+/g).map(part => Number(part).toString(16).padStart(2, "0")).join("")}`;
+  };
+  const theme = { foreground: color("text"), background: color("surface"), cursor: color("accent"), cursorAccent: color("surface"), selection: `${color("accent")}55` };
+  ANSI_COLORS.forEach((name, index) => Object.assign(theme, { [name.toLowerCase()]: color(`ansi-${index}`), [`bright${name}`]: color(`ansi-${index + 8}`) }));
+  probe.remove();
+  return theme;
 };
 
-/** Browsers make text of keys only for what can be written in: it also takes what is pasted, and accents as they come. */
-const inputFor = name => {
-  const input = document.createElement("textarea");
-  input.setAttribute("aria-label", name);
-  for (const attribute of ["autocomplete", "autocorrect", "autocapitalize", "spellcheck"]) {
-    input.setAttribute(attribute, attribute === "spellcheck" ? "false" : "off");
+/** Does what xterm.js's fit addon does, which is not part of the WebJar. */
+const fit = (terminal, container) => {
+  const screen = container.querySelector(".xterm-screen").getBoundingClientRect();
+  const padding = 2 * parseFloat(getComputedStyle(container).paddingTop);
+  if (screen.width && container.clientWidth) {
+    const columns = ((container.clientWidth - padding - SCROLLBAR_PX) * terminal.cols) / screen.width;
+    const rows = ((container.clientHeight - padding) * terminal.rows) / screen.height;
+    terminal.resize(Math.max(10, Math.floor(columns)), Math.max(3, Math.floor(rows)));
   }
-  return input;
 };
 
-/**
- * `send` takes what is typed and what the terminal answers, `resized` its columns and rows. `left` is called when
- * the user wants to leave it by keyboard.
- */
-export const openTerminal = (box, { name, send, resized, left }) => {
-  const screen = new Screen(80, 24);
-  const paper = paperOf(box, screen);
-  const input = inputFor(name);
-  const style = getComputedStyle(box);
-  const reader = new Reader(screen, text => send(text, true), () => [style.color, style.backgroundColor].map(plainColour));
-  const ending = new AbortController();
-  let turned = 0;
-  let settling = 0;
-  paper.now.append(input);
+/** Leaves copy and paste to the browser. macOS uses Cmd for them. */
+const isClipboardKey = (terminal, { key, ctrlKey, altKey }) =>
+  ctrlKey && !altKey && !IS_MAC && (/^v$/i.test(key) || (/^c$/i.test(key) && terminal.hasSelection()));
 
-  const type = text => {
-    if (paper.isSelected()) {
-      getSelection().removeAllRanges();
-    }
-    paper.follow();
-    send(text);
-  };
-
-  const flush = event => {
-    if (!event.isComposing && input.value) {
-      type(input.value.replace(/\n/g, "\r"));
-      input.value = "";
-    }
-  };
-
-  const press = event => {
-    const { key, ctrlKey, shiftKey } = event;
-    event.stopPropagation(); // the page has keys of its own
-    if (ctrlKey && key === "Enter") {
+const handleInput = (terminal, container, onEscape, signal) => {
+  terminal.attachCustomKeyEventHandler(event => {
+    event.stopPropagation(); // the web UI has its own shortcuts
+    if (event.ctrlKey && event.key === "Enter") {
       event.preventDefault();
-      left();
-    } else if (shiftKey && (key === "PageUp" || key === "PageDown")) {
-      event.preventDefault();
-      box.scrollBy(0, (key === "PageUp" ? -1 : 1) * box.clientHeight);
-    } else if (!belongsToBrowser(event)) {
-      const text = sentBy(event, screen.modes);
-      if (text) {
-        event.preventDefault();
-        type(text);
-      } else if (key.length === 1 && !ctrlKey && !event.metaKey) {
-        input.focus({ preventScroll: true });
-      }
+      onEscape();
+      return false;
     }
-  };
-
-  /** Copying what is selected, and pasting; the Mac has another key for them. */
-  const belongsToBrowser = ({ key, ctrlKey, shiftKey, altKey }) =>
-    (ctrlKey && !altKey && !IS_MAC && (/^v$/i.test(key) || (/^c$/i.test(key) && paper.isSelected()))) || (shiftKey && key === "Insert");
-
+    return !isClipboardKey(terminal, event);
+  });
+  // In screen reader mode, xterm.js would let Tab move the focus and Ctrl-R reload the page.
+  terminal.onKey(({ domEvent }) => domEvent.preventDefault());
+  // An escape character could end a bracketed paste early, and the shell would run the rest.
   const paste = event => {
     event.preventDefault();
-    type(pasted(event.clipboardData.getData("text/plain"), screen.modes));
+    event.stopPropagation();
+    terminal.paste(event.clipboardData.getData("text/plain").replace(/[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]/g, ""));
   };
+  container.addEventListener("paste", paste, { capture: true, signal });
+  // After a copy, the next Ctrl-C interrupts the program.
+  container.addEventListener("copy", () => terminal.clearSelection(), { signal });
+};
 
-  const copy = event => {
-    if (paper.isSelected()) {
-      event.preventDefault();
-      event.clipboardData.setData("text/plain", selectedText(getSelection()));
-      getSelection().removeAllRanges();
-    }
-  };
-
-  /** Programs with a screen of their own scroll by arrow keys. */
-  const turn = event => {
-    if (screen.alternate && !event.ctrlKey) {
-      event.preventDefault();
-      turned += event.deltaMode ? event.deltaY * LINE : event.deltaY;
-      const lines = Math.trunc(turned / LINE);
-      turned -= lines * LINE;
-      const key = sentBy({ key: lines < 0 ? "ArrowUp" : "ArrowDown" }, screen.modes);
-      if (lines) {
-        send(key.repeat(Math.min(Math.abs(lines), screen.rows)));
-      }
-    }
-  };
-
-  const probe = document.createElement("span");
-  probe.className = "probe";
-  probe.textContent = "0".repeat(DIGITS);
-  paper.now.append(probe);
-
-  const fit = () => {
-    const { width, height } = probe.getBoundingClientRect();
-    const room = [box.clientWidth - parseFloat(style.paddingLeft) * 2, box.clientHeight - parseFloat(style.paddingTop) * 2];
-    const cells = [Math.floor((room[0] * DIGITS) / width), Math.floor(room[1] / height)];
-    if (width && height && room[0] > 0) {
-      const [columns, rows] = cells.map((count, index) => Math.max(LEAST[index], Math.min(count, MOST[index])));
-      if (columns !== screen.columns || rows !== screen.rows) {
-        screen.resize(columns, rows);
-        paper.draw();
-        resized(columns, rows);
-      }
-    }
-  };
-
-  const observer = new ResizeObserver(() => {
-    clearTimeout(settling);
-    settling = setTimeout(fit, SETTLED);
+/** Opens and returns an xterm.js Terminal that fills `container`. `onEscape` is called for Ctrl-Enter. */
+export const openTerminal = (container, { label, onEscape }) => {
+  const { fontFamily, fontSize } = getComputedStyle(container);
+  const terminal = new Terminal({
+    rendererType: "canvas", // the DOM renderer needs inline styles, which the Content Security Policy forbids
+    screenReaderMode: true,
+    scrollback: SCROLLBACK_LINES,
+    minimumContrastRatio: 4.5,
+    theme: themeOf(container),
+    fontFamily,
+    fontSize: Math.round(parseFloat(fontSize)),
   });
-
-  const listen = (target, listeners) =>
-    Object.entries(listeners).forEach(([event, listener]) => target.addEventListener(event, listener, { signal: ending.signal, passive: false }));
-  listen(input, { input: flush, compositionend: () => flush({}) });
-  listen(box, { keydown: press, paste, copy, wheel: turn, mouseup: () => paper.isSelected() || input.focus({ preventScroll: true }) });
-  fit();
-  observer.observe(box);
-  if (!document.activeElement?.matches("select")) {
-    input.focus({ preventScroll: true });
+  terminal.unicode.register({ version: "browser", wcwidth });
+  terminal.unicode.activeVersion = "browser";
+  for (const final of REPEATED_SEQUENCES) {
+    terminal.parser.registerCsiHandler({ final }, ([count]) => count > MAX_REPEATS);
   }
+  terminal.open(container);
+  terminal.textarea.setAttribute("aria-label", label);
 
-  return {
-    size: () => [screen.columns, screen.rows],
-    write: text => {
-      reader.write(text);
-      paper.draw();
+  const abort = new AbortController();
+  handleInput(terminal, container, onEscape, abort.signal);
+
+  const updateTheme = () => terminal.setOption("theme", themeOf(container));
+  const themeObserver = new MutationObserver(updateTheme);
+  themeObserver.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", updateTheme, { signal: abort.signal });
+
+  let resizeTimer = 0;
+  const sizeObserver = new ResizeObserver(() => {
+    clearTimeout(resizeTimer);
+    resizeTimer = setTimeout(() => fit(terminal, container), RESIZE_DELAY_MS);
+  });
+  fit(terminal, container);
+  sizeObserver.observe(container);
+
+  terminal.loadAddon({
+    activate: () => {},
+    dispose: () => {
+      abort.abort();
+      themeObserver.disconnect();
+      sizeObserver.disconnect();
+      clearTimeout(resizeTimer);
     },
-    end: () => {
-      ending.abort();
-      observer.disconnect();
-      clearTimeout(settling);
-      paper.end();
-      box.replaceChildren();
-    },
-  };
+  });
+  return terminal;
 };
