@@ -78,7 +78,10 @@
   for (const start of ["\x1b[", "\x1b]0;", "\x1bP", "\x1b^", "\x1b", "e"]) {
     const filler = (start === "e" ? "\u0301" : start === "\x1b" ? " " : "1;").repeat(5000);
     await restart(start, ...Array(200).fill(filler), "\x18\r\x1b[Kok");
-    check(`recovery from an endless ${JSON.stringify(start)}`, rows()[0], "ok");
+    await new Promise(requestAnimationFrame);
+    const kept = container.querySelector(".live-region").textContent.length + terminal.buffer.active.getLine(0).translateToString().length;
+    check(`little is kept of an endless ${JSON.stringify(start)}`, kept < 3000, true);
+    check(`recovery from an endless ${JSON.stringify(start)}`, rows()[terminal.buffer.active.cursorY], "ok");
   }
   await restart("line\r\n".repeat(50_000));
   check("the scrollback is bounded", terminal.buffer.active.length, 2004);

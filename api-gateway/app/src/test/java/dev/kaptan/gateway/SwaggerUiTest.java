@@ -50,10 +50,11 @@ class SwaggerUiTest {
 
     private static boolean listsNamespaces(HeadlessBrowser browser) throws Exception {
         try {
-            // Without it, a second attempt would not load the page again.
-            browser.open(URI.create("about:blank"));
+            // A second attempt must start without a token, and load the page again.
+            browser.open(gateway.uri("/swagger-ui/page.css"));
+            browser.evaluate("sessionStorage.clear()");
             browser.open(gateway.uri("/swagger-ui/#/core_v1/listCoreV1Namespace"));
-            browser.awaitText("#message", "Sign in with a bearer token.");
+            browser.awaitText("#message", "Sign in with a bearer token");
             browser.type("#token", "wrong");
             browser.click("#sign-in button");
             browser.awaitText("#message", "401: Unauthorized");

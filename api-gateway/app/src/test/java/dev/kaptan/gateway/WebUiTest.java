@@ -110,6 +110,34 @@ class WebUiTest {
         assertThat(namespaces(bearer)).isEqualTo(401);
     }
 
+    @Test
+    void swaggerUiSharesTheSessionAndEachLinksToTheOther() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            browser.open(cluster.loginLink());
+            browser.click("a[href='/swagger-ui/']");
+            browser.awaitText("#swagger-ui", "/api/v1/namespaces");
+            assertThat(browser.evaluate("document.cookie")).isEmpty();
+            browser.click("a[href='/ui/']");
+            browser.click(".top button:last-of-type");
+            browser.awaitText(".sign-in", "Token");
+            browser.open(gateway.uri("/swagger-ui/"));
+            browser.awaitText("#message", "Sign in with a bearer token");
+            browser.click("a[href='/ui/']");
+            browser.awaitText(".sign-in", "Token");
+        });
+    }
+
+    @Test
+    void aLoginCodeAlsoOpensSwaggerUi() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            browser.open(gateway.uri("/swagger-ui/#code=" + cluster.newCode()));
+            browser.awaitText("#swagger-ui", "/api/v1/namespaces");
+            assertThat(browser.evaluate("location.href")).doesNotContain("code=");
+            browser.click("a[href='/ui/']");
+            browser.awaitText(".overview", "Overview");
+        });
+    }
+
     private static int namespaces(String bearer) throws Exception {
         return gateway.get(anonymous, "/api/v1/namespaces", "Authorization", bearer).statusCode();
     }

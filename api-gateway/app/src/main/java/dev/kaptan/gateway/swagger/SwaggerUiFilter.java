@@ -17,7 +17,7 @@ import java.io.IOException;
 /**
  * Serves <a href="https://github.com/swagger-api/swagger-ui">Swagger UI</a> for the server's
  * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token
- * that its user enters.
+ * of the web UI's session in the same tab, or one that its user enters.
  */
 public final class SwaggerUiFilter implements Filter {
 

@@ -1,18 +1,20 @@
 "use strict";
 
-// The token stays in this page's memory: closing or loading it again signs out.
-let token = "";
+// Shared with the web UI in the same tab. It is never a cookie, so other sites cannot send requests with it.
+const TOKEN_KEY = "kaptan.token";
+
+let token = sessionStorage.getItem(TOKEN_KEY) ?? "";
 let swaggerUi;
 
 const element = id => document.getElementById(id);
 
-const say = text => {
+const showMessage = text => {
   element("message").textContent = text;
 };
 
 const credentials = () => (token ? { Authorization: `Bearer ${token}` } : {});
 
-/** Adds the token to a request of Swagger UI, but to none that leaves this server. */
+/** Adds the token only to requests for this server. */
 const authorize = request => {
   if (new URL(request.url, location.href).origin === location.origin) {
     request.headers = { ...request.headers, ...credentials() };
@@ -20,8 +22,8 @@ const authorize = request => {
   return request;
 };
 
-/** Its own sign-in would want the word "Bearer" typed, and could not load the documents. */
-const withoutItsSignIn = () => ({
+/** Swagger UI's own dialog requires typing "Bearer", and does not apply to loading the documents. */
+const hideAuthorizeButtons = () => ({
   wrapComponents: {
     authorizeBtn: () => () => null,
     authorizeOperationBtn: () => () => null,
@@ -37,9 +39,9 @@ const show = url => {
   swaggerUi = SwaggerUIBundle({
     url,
     dom_id: "#swagger-ui",
-    plugins: [withoutItsSignIn],
+    plugins: [hideAuthorizeButtons],
     requestInterceptor: authorize,
-    // The command line beside an answer then shows no token.
+    // The curl command beside a response then omits the token.
     showMutatedRequest: false,
     deepLinking: true,
     tryItOutEnabled: true,
@@ -50,39 +52,58 @@ const show = url => {
   });
 };
 
-/** Fills the choice of documents; false where the server refuses to list them. */
+/** Lists the OpenAPI documents and shows the core API. Returns false if the server rejects the request. */
 const listDocuments = async () => {
-  const answer = await fetch("/openapi/v3", { headers: credentials() });
-  if (!answer.ok) {
-    const status = await answer.json();
-    say(token ? `${answer.status}: ${status.message}` : "Sign in with a bearer token.");
+  const response = await fetch("/openapi/v3", { headers: credentials() });
+  if (!response.ok) {
+    const status = await response.json();
+    showMessage(token ? `${response.status}: ${status.message}` : "Sign in with a bearer token, or open the link that kaptan ui prints and click Swagger UI.");
     return false;
   }
-  const { paths } = await answer.json();
+  const { paths } = await response.json();
   const options = Object.keys(paths).sort().map(path => new Option(path, paths[path].serverRelativeURL));
   element("documents").replaceChildren(...options);
   const core = options.find(option => option.text === "api/v1") ?? options[0];
   core.selected = true;
-  element("choice").hidden = false;
+  element("document-picker").hidden = false;
   show(core.value);
   return true;
 };
 
 element("documents").addEventListener("change", event => show(event.target.value));
 
-element("sign-in").addEventListener("submit", async event => {
+/** Exchanges the single-use code of a sign-in link for a token. Returns false if the server rejects it. */
+const redeemCode = async code => {
+  history.replaceState(null, "", location.pathname);
+  const response = await fetch("/ui/session", { method: "POST", headers: { Authorization: `Bearer ${code}` } });
+  const body = await response.json();
+  if (response.ok) {
+    token = body.token;
+  } else {
+    showMessage(body.message);
+  }
+  return response.ok;
+};
+
+/** A client certificate, or a server with public documents, needs no token. */
+const signIn = async () => {
+  showMessage("");
+  const code = /^#code=([\w-]+)$/.exec(location.hash)?.[1];
+  try {
+    if ((!code || (await redeemCode(code))) && (await listDocuments()) && token) {
+      sessionStorage.setItem(TOKEN_KEY, token);
+      showMessage("Signed in.");
+    }
+  } catch (error) {
+    showMessage(`Cannot reach the server: ${error.message}`);
+  }
+};
+
+element("sign-in").addEventListener("submit", event => {
   event.preventDefault();
   token = element("token").value.trim();
   element("token").value = "";
-  say("");
-  try {
-    if (await listDocuments()) {
-      say("Signed in.");
-    }
-  } catch (failure) {
-    say(`The server does not answer: ${failure.message}`);
-  }
+  signIn();
 });
 
-// A client certificate, or a server that lets anybody read its documents, needs no token.
-listDocuments().catch(failure => say(`The server does not answer: ${failure.message}`));
+signIn();

@@ -1,7 +1,7 @@
 // What containers write, as it comes: of one container, or of all Pods of a workload.
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { lines, withQuery } from "./api.js";
+import { lines, request, withQuery } from "./api.js";
 import { kinds, pathOf } from "./kinds.js";
 import { useLive, WHOLE } from "./live.js";
 import { html } from "./markup.js";
@@ -14,6 +14,7 @@ const DRAW = 150;
 const AGAIN = 2000;
 const LONGEST = 15_000;
 const MOST_PODS = 20;
+const TAIL = { tailLines: 5, limitBytes: 8192 };
 
 /** Colours of terminals. */
 const ESCAPES = /\u001b\[[\d;]*[A-Za-z]/g;
@@ -117,6 +118,19 @@ const Log = ({ sources, previous = false, children }) => {
     ${message && html`<p class="notice">${message}</p>`}
     <pre class="code log" ref=${box} onScroll=${scrolled} tabindex="0">${text || (message ? "" : t("Nothing was written yet."))}</pre>
   </div>`;
+};
+
+/** The last log lines of one container run. Shows nothing if the log is empty or cannot be read. */
+export const LogTail = ({ path, container, previous, restartCount }) => {
+  const [text, setText] = useState("");
+  useEffect(() => {
+    const abort = new AbortController();
+    request(withQuery(`${path}/log`, { container, previous, ...TAIL }), { signal: abort.signal, accept: "*/*" })
+      .then(response => response.text())
+      .then(log => setText(log.replace(ESCAPES, "").trimEnd()), () => abort.signal.aborted || setText(""));
+    return () => abort.abort();
+  }, [path, container, previous, restartCount]);
+  return text && html`<pre class="code log-tail">${text}</pre>`;
 };
 
 export const containersOf = ({ spec }) =>

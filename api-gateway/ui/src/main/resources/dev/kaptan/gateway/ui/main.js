@@ -185,6 +185,7 @@ const Top = ({ user, open }) => {
     <${Namespaces} />
     <button onClick=${() => open("go")}>${t("Go to")} <kbd>:</kbd></button>
     <span class="space" role="status">${offline && html`<span class="state bad">${t("No connection. Trying again…")}</span>`}</span>
+    <a href="/swagger-ui/">Swagger UI</a>
     <button title=${t("Keys")} onClick=${() => open("help")}>?</button>
     <button title=${t("Light or dark")} onClick=${() => theme.set(THEMES[theme.get()])}>${themes[theme.use()]}</button>
     <button title="English, Türkçe" onClick=${() => language.set(language.get() === "tr" ? "en" : "tr")}>${language.get() === "tr" ? "EN" : "TR"}</button>

@@ -1,6 +1,7 @@
 // The first screen: what is broken, and why.
 import { kindNamed, kinds, listHref, objectHref, pathOf } from "./kinds.js";
 import { useLive, WHOLE } from "./live.js";
+import { LogTail } from "./logs.js";
 import { html } from "./markup.js";
 import { useMetrics } from "./metrics.js";
 import { amount, bytes, cores } from "./quantity.js";
@@ -25,13 +26,17 @@ const count = (live, column, pattern) => {
   return live.entries.filter(({ cells }) => pattern.test(cells[index])).length;
 };
 
+/** Nodes on the same host each report its full capacity. The boot ID identifies a host even if its disk was cloned. */
+const oneNodePerHost = nodes => [...new Map(nodes.map(({ object }) => [object.status?.nodeInfo?.bootID || object.metadata.name, object])).values()];
+
 const Tiles = ({ lists, namespace }) => {
   const served = kinds.use();
   const nodes = useLive(served.has("core/nodes") && "/api/v1/nodes", {}, WHOLE);
   const usage = useMetrics("nodes");
   const pods = lists["core/pods"];
   const used = resource => [...(usage?.values() ?? [])].reduce((sum, each) => sum + each[resource], 0);
-  const there = resource => nodes.entries.reduce((sum, { object }) => sum + amount(object.status?.capacity?.[resource]), 0);
+  const hosts = oneNodePerHost(nodes.entries);
+  const there = resource => hosts.reduce((sum, { status }) => sum + amount(status?.capacity?.[resource]), 0);
   const part = (title, resource, write) =>
     usage?.size > 0 &&
     there(resource) > 0 &&
@@ -72,6 +77,7 @@ const Line = ({ line, group }) => {
   const { kind, name } = line.objects[0];
   return html`<li>
     <p><span class=${`state ${line.tone}`}>${line.reason}</span> ${line.text}</p>
+    ${line.crash && html`<${LogTail} path=${pathOf(kind, group.namespace, name)} ...${line.crash} />`}
     <p class="details">
       <span class="quiet">${age(line.since)}</span>
       <${Names} line=${line} group=${group} />

@@ -4,6 +4,7 @@ import { wcwidth } from "./width.js";
 const SCROLLBACK_LINES = 2000;
 const RESIZE_DELAY_MS = 100;
 const SCROLLBAR_PX = 16;
+const MAX_ANNOUNCED_CHARS = 2000;
 const IS_MAC = navigator.platform.startsWith("Mac");
 const ANSI_COLORS = ["Black", "Red", "Green", "Yellow", "Blue", "Magenta", "Cyan", "White"];
 
@@ -68,6 +69,14 @@ const handleInput = (terminal, container, onEscape, signal) => {
   container.addEventListener("copy", () => terminal.clearSelection(), { signal });
 };
 
+/** xterm.js limits the lines that a screen reader announces, but not their length. Long ones would freeze the tab. */
+const limitAnnouncements = region =>
+  new MutationObserver(() => {
+    if (region.textContent.length > MAX_ANNOUNCED_CHARS) {
+      region.textContent = region.textContent.slice(0, MAX_ANNOUNCED_CHARS);
+    }
+  }).observe(region, { childList: true });
+
 /** Opens and returns an xterm.js Terminal that fills `container`. `onEscape` is called for Ctrl-Enter. */
 export const openTerminal = (container, { label, onEscape }) => {
   const { fontFamily, fontSize } = getComputedStyle(container);
@@ -87,6 +96,7 @@ export const openTerminal = (container, { label, onEscape }) => {
   }
   terminal.open(container);
   terminal.textarea.setAttribute("aria-label", label);
+  limitAnnouncements(container.querySelector(".live-region"));
 
   const abort = new AbortController();
   handleInput(terminal, container, onEscape, abort.signal);

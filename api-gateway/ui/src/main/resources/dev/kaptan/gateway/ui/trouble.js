@@ -52,6 +52,7 @@ const waiting = (pod, status, warning) => {
       since: last?.finishedAt ?? found.since,
       text: last ? `${ending(pod, name, last)} ${again}` : again,
       more: ["logs", name, "previous"],
+      crash: { container: name, previous: true, restartCount },
     };
   }
   if (!STARTING.has(reason) && reason) {
@@ -66,11 +67,12 @@ const waiting = (pod, status, warning) => {
 };
 
 const running = (pod, status, warning) => {
-  const { name, lastState } = status;
+  const { name, lastState, restartCount } = status;
   const last = lastState?.terminated;
   if (last && (last.exitCode !== 0 || last.reason === "OOMKilled") && since(last.finishedAt) < RECENT) {
     const again = t("It runs again since then.");
-    return { reason: last.reason ?? "Error", tone: "wait", since: last.finishedAt, text: `${ending(pod, name, last)} ${again}`, more: ["logs", name, "previous"] };
+    const crash = { container: name, previous: true, restartCount };
+    return { reason: last.reason ?? "Error", tone: "wait", since: last.finishedAt, text: `${ending(pod, name, last)} ${again}`, more: ["logs", name, "previous"], crash };
   }
   if (status.ready || since(status.state.running.startedAt) < SOON) {
     return null;
@@ -87,8 +89,9 @@ const ofContainer = (pod, status, warning) => {
     return running(pod, status, warning);
   }
   const ended = status.state?.terminated;
+  const crash = { container: status.name, previous: false, restartCount: status.restartCount };
   return ended && (ended.exitCode !== 0 || ended.reason === "OOMKilled")
-    ? { reason: ended.reason ?? "Error", since: ended.finishedAt, text: ending(pod, status.name, ended), more: ["logs", status.name] }
+    ? { reason: ended.reason ?? "Error", since: ended.finishedAt, text: ending(pod, status.name, ended), more: ["logs", status.name], crash }
     : null;
 };
 
@@ -210,7 +213,7 @@ const stuck = ({ metadata }) =>
 
 /**
  * The troubles of an object: `reason`, `text`, `tone` ("bad" or "wait"), `since`, and in `more` the
- * tab that tells more.
+ * tab that tells more. `crash` identifies the container run that failed.
  */
 export const explain = (kind, object, events) =>
   [...(EXPLAINERS[kind.id] ?? ofConditions)(object, events), ...stuck(object)].map(trouble => ({ tone: "bad", ...trouble }));

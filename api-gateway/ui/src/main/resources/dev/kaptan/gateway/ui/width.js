@@ -7,10 +7,16 @@ const WIDE =
 /** Combining marks and format characters. */
 const ZERO_WIDTH = /^(?!\u00ad)[\p{Mn}\p{Me}\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u1160-\u11ff]/u;
 
+/** xterm.js would add marks to a cell without limit, and drawing it would freeze the tab. */
+const MAX_MARKS_PER_CELL = 12;
+
+let marks = 0;
+
 export const wcwidth = codePoint => {
-  if (codePoint >= 0x20 && codePoint < 0x7f) {
-    return 1;
+  const char = codePoint >= 0x7f && String.fromCodePoint(codePoint);
+  if (char && ZERO_WIDTH.test(char)) {
+    return ++marks > MAX_MARKS_PER_CELL ? 1 : 0;
   }
-  const char = String.fromCodePoint(codePoint);
-  return ZERO_WIDTH.test(char) ? 0 : WIDE.test(char) ? 2 : 1;
+  marks = 0;
+  return char && WIDE.test(char) ? 2 : 1;
 };
