@@ -1,12 +1,12 @@
 (async () => {
-  const [{ graphOf }, { HEIGHT, islandsOf, layout }] = await Promise.all([import("/ui/graph.js"), import("/ui/layout.js")]);
+  const [{ graphOf }, { CARD_HEIGHT, componentsOf, layout }] = await Promise.all([import("/ui/graph.js"), import("/ui/layout.js")]);
   const meta = (kind, name, owner) => ({
     name: String(name),
     uid: `${kind}/${name}`,
     ownerReferences: owner ? [{ apiVersion: "v1", kind: owner.split("/")[0], name: owner, uid: owner, controller: true }] : undefined,
   });
 
-  /** Objects that own, use and reach each other at random, in circles too. */
+  /** Objects that own, use and route to each other at random, including cycles. */
   const clusterOf = seed => {
     let state = seed;
     const below = most => {
@@ -34,9 +34,9 @@
     };
   };
 
-  const faultOf = objects => {
-    const islands = islandsOf(graphOf(objects, []));
-    const places = [...layout(islands, new Set()).places];
+  const failureOf = objects => {
+    const components = componentsOf(graphOf(objects, []));
+    const places = [...layout(components, new Set()).places];
     const shown = new Set(places.flatMap(([{ objects: held }]) => held.map(({ metadata }) => metadata.uid)));
     const lost = objects["core/pods"].filter(({ metadata }) => !shown.has(metadata.uid));
     if (lost.length) {
@@ -45,17 +45,17 @@
     const columns = Map.groupBy(places, ([, { column }]) => column);
     for (const cards of columns.values()) {
       const tops = cards.map(([, { top }]) => top).sort((a, b) => a - b);
-      if (tops.some((top, index) => index > 0 && top - tops[index - 1] < HEIGHT)) {
-        return "cards cover each other";
+      if (tops.some((top, index) => index > 0 && top - tops[index - 1] < CARD_HEIGHT)) {
+        return "cards overlap";
       }
     }
     return "";
   };
 
   for (let seed = 1; seed <= 500; seed++) {
-    const fault = faultOf(clusterOf(seed));
-    if (fault) {
-      return `seed ${seed}: ${fault}`;
+    const failure = failureOf(clusterOf(seed));
+    if (failure) {
+      return `seed ${seed}: ${failure}`;
     }
   }
   return "";

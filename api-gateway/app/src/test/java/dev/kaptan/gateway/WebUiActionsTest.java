@@ -196,7 +196,7 @@ class WebUiActionsTest {
                     String.valueOf(LINES));
             browser.click(".yaml .bar button"); // edits it
             browser.click(".yaml .bar button.main"); // shows the diff
-            browser.awaitText(".yaml", "The server would change nothing.");
+            browser.awaitText(".yaml", "No changes.");
         });
     }
 

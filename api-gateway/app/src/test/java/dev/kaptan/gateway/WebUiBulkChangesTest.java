@@ -43,15 +43,15 @@ class WebUiBulkChangesTest {
             browser.type("#filter", "-" + attempt);
             browser.click("td [aria-label=one-%d]".formatted(attempt));
             browser.click("td [aria-label=two-%d]".formatted(attempt));
-            browser.awaitText("[aria-label=Chosen]", "2 chosen");
-            browser.click("[aria-label=Chosen] button");
+            browser.awaitText("[aria-label=Selected]", "2 selected");
+            browser.click("[aria-label=Selected] button");
             browser.type("dialog input", "tier=web");
             browser.click("dialog button.main");
             browser.type("#filter", " tier=web");
             browser.awaitText("h1", "2 of");
 
-            browser.click("[aria-label=Chosen] .danger");
-            browser.awaitText("dialog", "The 2 are deleted");
+            browser.click("[aria-label=Selected] .danger");
+            browser.awaitText("dialog", "Deletes 2 objects");
             browser.click("dialog .danger");
             browser.awaitText(".list", "Nothing matches.");
             assertThat(cluster.read(SETTINGS)).doesNotContain("one-" + attempt, "two-" + attempt);
@@ -83,8 +83,8 @@ class WebUiBulkChangesTest {
             browser.type("#token", "secret-1");
             browser.click(".sign-in button");
             browser.click("td [aria-label=shared]");
-            browser.awaitText("[aria-label=Chosen]", "Label");
-            assertThat(browser.evaluate("document.querySelector('[aria-label=Chosen]').innerText"))
+            browser.awaitText("[aria-label=Selected]", "Label");
+            assertThat(browser.evaluate("document.querySelector('[aria-label=Selected]').innerText"))
                     .doesNotContain("Delete");
         });
     }
@@ -106,15 +106,15 @@ class WebUiBulkChangesTest {
             browser.open(cluster.loginLink());
             browser.open(cluster.uiUri("/object/core/nodes/-/" + node));
             browser.click(".actions button:nth-of-type(2)");
-            browser.awaitText("dialog", "and 2 are moved away");
+            browser.awaitText("dialog", "evicts 2 Pods");
             browser.click("dialog button.main");
-            browser.awaitText("dialog", "1 of 2 Pods have left.");
-            browser.awaitText(".held", "violate the pod's disruption budget");
+            browser.awaitText("dialog", "1 of 2 Pods evicted.");
+            browser.awaitText(".blocked", "violate the pod's disruption budget");
             assertThat(cluster.read("/api/v1/nodes/" + node)).contains("\"unschedulable\":true");
 
             cluster.patch(
                     BUDGETS + "/" + node + "/status", "{\"status\": {\"disruptionsAllowed\": 1}}");
-            browser.awaitText("dialog", "The node is empty.");
+            browser.awaitText("dialog", "The node is drained.");
         });
     }
 
@@ -141,7 +141,7 @@ class WebUiBulkChangesTest {
             browser.open(cluster.uiUri("/object/core/services/default/web"));
             browser.awaitText(".ports", "kubectl port-forward -n default service/web 8080:80");
             browser.click(".ports dd > button");
-            browser.awaitText(".answer", "no endpoints available");
+            browser.awaitText(".response", "no endpoints available");
         });
     }
 }

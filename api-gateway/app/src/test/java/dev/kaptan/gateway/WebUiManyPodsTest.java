@@ -116,14 +116,14 @@ class WebUiManyPodsTest {
         cluster.visit((browser, attempt) -> {
             clearSelectedNamespace(browser);
             browser.open(cluster.loginLink());
-            browser.awaitText(".troubles", "cannot be pulled");
+            browser.awaitText(".problems", "cannot be pulled");
             browser.awaitText(".tiles", PODS - 1 + " running");
             measure(browser);
 
             browser.evaluate(HOLD);
             browser.type("#namespace", "default");
             browser.awaitText(".tiles", "Pods in default\n" + PODS + "\nLoading…");
-            browser.awaitText(".troubles", "cannot be pulled");
+            browser.awaitText(".problems", "cannot be pulled");
 
             browser.evaluate("cut()");
             browser.awaitText(".tiles", PODS - 1 + " running");
@@ -192,7 +192,7 @@ class WebUiManyPodsTest {
             browser.awaitText(".tiles", "Pods");
             var token = browser.evaluate("sessionStorage.getItem('kaptan.token')");
             browser.evaluate(CUT);
-            browser.awaitPromise("import('/ui/sign-in.js').then(({ begin }) => begin())");
+            browser.awaitPromise("import('/ui/sign-in.js').then(({ startSession }) => startSession())");
             browser.awaitText(".tiles", "Pods");
             assertThat(browser.evaluate("sessionStorage.getItem('kaptan.token')")).isEqualTo(token);
         });

@@ -58,7 +58,7 @@ class WebUiMapTest {
     void theMapShowsRelatedAndBrokenObjects() throws Exception {
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.loginLink());
-            browser.awaitText(".troubles", "CrashLoopBackOff");
+            browser.awaitText(".problems", "CrashLoopBackOff");
             saveScreenshot(browser, "ui.png");
             browser.open(cluster.uiUri("/map"));
             browser.awaitText(".tiles", "shop");
@@ -67,9 +67,9 @@ class WebUiMapTest {
             browser.awaitText(card("ReplicaSet", "catalog"), "40/40");
             browser.awaitText(card("Pod", "40 × catalog"), "Running");
             browser.awaitText(card("Pod", "2 × checkout"), "CrashLoopBackOff");
-            browser.awaitText(card("Service", "web"), "It leads to 3 × web");
-            browser.awaitText(card("Ingress", "shop"), "It leads to web, checkout");
-            browser.awaitText(card("PersistentVolumeClaim", "3 × data-db"), "used by 3 × db");
+            browser.awaitText(card("Service", "web"), "Routes to 3 × web");
+            browser.awaitText(card("Ingress", "shop"), "Routes to web, checkout");
+            browser.awaitText(card("PersistentVolumeClaim", "3 × data-db"), "Used by 3 × db");
             browser.awaitText(card("Pod", "mailer"), "CreateContainerConfigError");
             saveScreenshot(browser, "map.png");
             cluster.create(

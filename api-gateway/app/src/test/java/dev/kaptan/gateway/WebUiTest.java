@@ -163,26 +163,26 @@ class WebUiTest {
 
     private static void browseCluster(HeadlessBrowser browser, int attempt) throws Exception {
         browser.open(cluster.loginLink());
-        browser.awaitText(".troubles", "The image registry.example/shop:1 cannot be pulled");
-        browser.awaitText(".troubles", MARKUP);
+        browser.awaitText(".problems", "The image registry.example/shop:1 cannot be pulled");
+        browser.awaitText(".problems", MARKUP);
         browser.awaitText(".warnings", "about nothing");
 
         cluster.cutConnections();
         createPod("late-" + attempt, "no such host");
-        browser.awaitText(".troubles", "late-" + attempt);
+        browser.awaitText(".problems", "late-" + attempt);
 
         browser.open(cluster.uiUri("/list/rbac.authorization.k8s.io/clusterroles"));
         browser.type("#filter", "onerror");
-        browser.awaitText(".grid td a", MARKUP);
+        browser.awaitText(".data-table td a", MARKUP);
 
-        browser.click(".grid td a");
+        browser.click(".data-table td a");
         browser.awaitText(".object", "Summary");
 
         changeSettings(browser, "settings-" + attempt);
 
         endSession("Bearer " + browser.evaluate("sessionStorage.getItem('kaptan.token')"));
         browser.open(cluster.uiUri("/list/core/services"));
-        browser.awaitText(".notice", "Your sign-in has expired.");
+        browser.awaitText(".notice", "Your session has expired.");
 
         explainsProblems(browser);
         findsKindsBesideOddResources(browser);
@@ -203,18 +203,18 @@ class WebUiTest {
         assertThat(found).isEqualTo("a.example/boats");
     }
 
-    /** The expected messages are in {@code troubles.json}. */
+    /** The expected messages are in {@code problems.json}. */
     private static void explainsProblems(HeadlessBrowser browser) throws Exception {
-        var cases = Files.readString(Path.of("src/test/resources/ui/troubles.json"));
+        var cases = Files.readString(Path.of("src/test/resources/ui/problems.json"));
         var wrong =
                 browser.awaitPromise(
                         """
-                        import("/ui/trouble.js").then(({ explain }) => JSON.stringify(%s
-                          .map(({ kind, object, events = [], says }) => {
+                        import("/ui/diagnosis.js").then(({ explain }) => JSON.stringify(%s
+                          .map(({ kind, object, events = [], expected }) => {
                             const found = explain({ id: kind }, object, events);
-                            return { says, found: found.map(({ reason, text }) => `${reason}: ${text}`) };
+                            return { expected, found: found.map(({ reason, text }) => `${reason}: ${text}`) };
                           })
-                          .filter(({ says, found }) => String(says) !== String(found))))
+                          .filter(({ expected, found }) => String(expected) !== String(found))))
                         """
                                 .formatted(cases));
         assertThat(wrong).isEqualTo("[]");

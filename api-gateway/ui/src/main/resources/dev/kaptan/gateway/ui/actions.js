@@ -1,15 +1,15 @@
-// What can be done with an object; only what its user may do is offered.
+// Actions on one object. Only those that the user is authorized for are shown.
 import { useState } from "preact/hooks";
 
 import { json } from "./api.js";
+import { ConfirmDialog } from "./confirm-dialog.js";
 import { Drain } from "./drain.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
 import { listHref, pathOf } from "./kinds.js";
-import { html } from "./markup.js";
-import { Question } from "./question.js";
-import { useRights } from "./rights.js";
-import { ROLLED_BACK, RollBack } from "./roll-back.js";
-import { cordon, patch, remove, restart, RESTARTABLE, scale } from "./steps.js";
-import { t } from "./words.js";
+import { cordon, patch, remove, restart, RESTARTABLE, scale } from "./operations.js";
+import { usePermissions } from "./permissions.js";
+import { Rollback, ROLLBACK_KINDS } from "./rollback.js";
 
 const jobOf = ({ metadata, spec }) => ({
   apiVersion: "batch/v1",
@@ -23,63 +23,63 @@ const jobOf = ({ metadata, spec }) => ({
   spec: spec.jobTemplate.spec,
 });
 
-const ofNode = ({ metadata: { name }, spec = {} }, path) => {
+const nodeActions = ({ metadata: { name }, spec = {} }, path) => {
   const { unschedulable } = spec;
   return [
     {
       title: unschedulable ? t("Uncordon") : t("Cordon"),
-      right: { verb: "patch" },
-      text: unschedulable ? t("New Pods may go to {0} again.", name) : t("No new Pods go to {0}; those that are there stay.", name),
+      permission: { verb: "patch" },
+      text: unschedulable ? t("Marks {0} as schedulable.", name) : t("Marks {0} as unschedulable. Running Pods are not affected.", name),
       run: () => cordon(path, !unschedulable),
     },
-    { title: t("Drain"), right: { verb: "create", group: "", resource: "pods", subresource: "eviction", name: undefined }, dialog: Drain },
+    { title: t("Drain"), permission: { verb: "create", group: "", resource: "pods", subresource: "eviction", name: undefined }, dialog: Drain },
   ];
 };
 
-const ofCronJob = (object, path) => {
+const cronJobActions = (object, path) => {
   const { name, namespace } = object.metadata;
   const { suspend } = object.spec;
   return [
     {
       title: t("Run now"),
-      right: { verb: "create", group: "batch", resource: "jobs", name: undefined },
-      text: t("A Job is made as if its time had come."),
+      permission: { verb: "create", group: "batch", resource: "jobs", name: undefined },
+      text: t("Creates a Job from this CronJob now."),
       run: () => json(`/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`, { method: "POST", body: jobOf(object) }),
     },
     {
       title: suspend ? t("Resume") : t("Suspend"),
-      right: { verb: "patch" },
-      text: suspend ? t("{0} makes Jobs again.", name) : t("{0} makes no further Jobs.", name),
+      permission: { verb: "patch" },
+      text: suspend ? t("{0} will create Jobs again.", name) : t("{0} will create no more Jobs.", name),
       run: () => patch(path, { spec: { suspend: !suspend } }),
     },
   ];
 };
 
-/** Each with the right that it takes, and what a Question asks about it, or a `dialog` of its own. */
+/** Each action has the `permission` it needs, and either the fields of a ConfirmDialog or its own `dialog`. */
 const actionsOf = (kind, object, path) => {
   const { name, uid } = object.metadata;
   return [
-    kind.scales && {
+    kind.scalable && {
       title: t("Scale"),
-      right: { verb: "patch", subresource: "scale" },
+      permission: { verb: "patch", subresource: "scale" },
       input: { type: "number", min: 0, value: object.spec?.replicas ?? 1 },
-      text: t("How many Pods shall {0} have?", name),
+      text: t("Replicas for {0}:", name),
       run: replicas => scale(path, Number(replicas)),
     },
     RESTARTABLE.has(kind.id) && {
       title: t("Restart"),
-      right: { verb: "patch" },
-      text: t("All Pods of {0} are replaced, a few at a time.", name),
+      permission: { verb: "patch" },
+      text: t("Starts a rolling restart of {0}.", name),
       run: () => restart(path),
     },
-    ROLLED_BACK.has(kind.id) && { title: t("Roll back"), right: { verb: "patch" }, dialog: RollBack },
-    ...(kind.id === "core/nodes" ? ofNode(object, path) : []),
-    ...(kind.id === "batch/cronjobs" ? ofCronJob(object, path) : []),
+    ROLLBACK_KINDS.has(kind.id) && { title: t("Roll back"), permission: { verb: "patch" }, dialog: Rollback },
+    ...(kind.id === "core/nodes" ? nodeActions(object, path) : []),
+    ...(kind.id === "batch/cronjobs" ? cronJobActions(object, path) : []),
     {
       title: t("Delete"),
-      right: { verb: "delete" },
+      permission: { verb: "delete" },
       danger: true,
-      text: t("{0} {1} is deleted with all that it owns. Nothing brings it back.", kind.name, name),
+      text: t("Deletes {0} {1} and its dependents. This cannot be undone.", kind.name, name),
       run: async () => {
         await remove(path, uid);
         location.hash = listHref(kind);
@@ -92,11 +92,11 @@ export const Actions = ({ kind, object }) => {
   const { name, namespace } = object.metadata;
   const path = pathOf(kind, namespace, name);
   const actions = actionsOf(kind, object, path);
-  const rights = useRights(kind, object.metadata, actions.map(({ right }) => right));
-  const [asked, ask] = useState(null);
-  const close = () => ask(null);
+  const permissions = usePermissions(kind, object.metadata, actions.map(({ permission }) => permission));
+  const [pending, setPending] = useState(null);
+  const close = () => setPending(null);
   return html`<span class="actions">
-    ${actions.map((action, index) => rights[index] && html`<button class=${action.danger ? "danger" : ""} onClick=${() => ask(action)}>${action.title}</button>`)}
-    ${asked && (asked.dialog ? html`<${asked.dialog} kind=${kind} object=${object} path=${path} close=${close} />` : html`<${Question} action=${asked} close=${close} />`)}
+    ${actions.map((action, index) => permissions[index] && html`<button class=${action.danger ? "danger" : ""} onClick=${() => setPending(action)}>${action.title}</button>`)}
+    ${pending && (pending.dialog ? html`<${pending.dialog} kind=${kind} object=${object} path=${path} close=${close} />` : html`<${ConfirmDialog} action=${pending} close=${close} />`)}
   </span>`;
 };

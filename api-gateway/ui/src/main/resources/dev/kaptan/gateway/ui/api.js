@@ -1,35 +1,35 @@
-// Requests to the API server in the name of the signed-in user.
-import { leave, session, token } from "./session.js";
+// Requests to the API server with the signed-in user's credentials.
+import { endSession, session, token } from "./session.js";
 
-/** An answer that is no success, in the server's words. */
+/** An error response, with the server's Status. */
 export class ApiError extends Error {
   constructor({ code, reason, message, details }, retryAfter = details?.retryAfterSeconds) {
     super(message);
     this.code = code;
-    /** Milliseconds that the server wants to have passed before the next request. */
-    this.wait = 1000 * retryAfter || 0;
+    /** How long the server asks the client to wait before a retry. */
+    this.retryAfterMs = 1000 * retryAfter || 0;
     this.reason = reason;
     this.causes = details?.causes?.map(cause => cause.message) ?? [];
   }
 }
 
-/** Whether asking again is in vain. It is not after a broken connection or an answer of a server in trouble. */
-export const isRefusal = failure => failure instanceof ApiError && failure.code < 500 && failure.code !== 429;
+/** Whether a retry is pointless. It is not after a network error, a 429 or a 5xx. */
+export const isRejection = error => error instanceof ApiError && error.code < 500 && error.code !== 429;
 
-const failure = async answer => {
-  const text = await answer.text();
-  const retryAfter = answer.headers.get("Retry-After") ?? undefined;
+const errorOf = async response => {
+  const text = await response.text();
+  const retryAfter = response.headers.get("Retry-After") ?? undefined;
   try {
-    return new ApiError({ ...JSON.parse(text), code: answer.status }, retryAfter);
+    return new ApiError({ ...JSON.parse(text), code: response.status }, retryAfter);
   } catch {
-    return new ApiError({ code: answer.status, message: text.slice(0, 500) || `HTTP ${answer.status}` }, retryAfter);
+    return new ApiError({ code: response.status, message: text.slice(0, 500) || `HTTP ${response.status}` }, retryAfter);
   }
 };
 
-/** The answer to a request, whatever it is. `secret` takes the place of the user's token. */
-export const send = (path, { method, body, type, accept, secret, signal, redirect, credentials } = {}) => {
+/** Returns the response whatever its status. `bearerToken` overrides the user's token. */
+export const send = (path, { method, body, type, accept, bearerToken, signal, redirect, credentials } = {}) => {
   const headers = { Accept: accept ?? "application/json" };
-  const bearer = secret ?? token.get();
+  const bearer = bearerToken ?? token.get();
   if (bearer) {
     headers.Authorization = `Bearer ${bearer}`;
   }
@@ -39,41 +39,41 @@ export const send = (path, { method, body, type, accept, secret, signal, redirec
   return fetch(path, { method, body, headers, signal, redirect, credentials });
 };
 
-/** The same; throws an ApiError for anything but a success. */
+/** Like send, but throws an ApiError for an error response. */
 export const request = async (path, options) => {
-  const answer = await send(path, options);
-  if (answer.ok) {
-    return answer;
+  const response = await send(path, options);
+  if (response.ok) {
+    return response;
   }
-  if (answer.status === 401 && session.get().state === "in") {
-    leave("expired");
+  if (response.status === 401 && session.get().state === "in") {
+    endSession("expired");
   }
-  throw await failure(answer);
+  throw await errorOf(response);
 };
 
-/** The same with JSON in both directions. */
+/** Like request, with JSON in both directions. */
 export const json = async (path, { body, ...options } = {}) => {
   const text = body === undefined ? undefined : JSON.stringify(body);
   return (await request(path, { ...options, body: text })).json();
 };
 
-/** YAML of an object. Failures are asked for again as JSON, which is easier to read. */
+/** Returns the response as YAML. A failed request is repeated to get its Status as JSON. */
 export const yaml = async (path, options = {}) => {
   try {
     return await (await request(path, { ...options, accept: "application/yaml" })).text();
-  } catch (failed) {
-    if (failed instanceof ApiError) {
+  } catch (error) {
+    if (error instanceof ApiError) {
       await request(path, options);
     }
-    throw failed;
+    throw error;
   }
 };
 
-/** Yields the lines of an answer while it comes in, all that have come at a time. */
-export async function* lines(path, { opened, ...options }) {
-  const answer = await request(path, options);
-  opened?.();
-  const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+/** Yields the lines of a streaming response, in batches as they arrive. */
+export async function* lines(path, { onOpen, ...options }) {
+  const response = await request(path, options);
+  onOpen?.();
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   try {
     for (;;) {
@@ -93,11 +93,11 @@ export async function* lines(path, { opened, ...options }) {
   }
 }
 
-/** A value in a field selector, where names such as those of ClusterRoles may hold what separates. */
-export const exactly = value => value.replace(/[\\,=]/g, "\\$&");
+/** Escapes a value for a field selector. Names of ClusterRoles, for example, may contain separators. */
+export const escapeFieldValue = value => value.replace(/[\\,=]/g, "\\$&");
 
-/** Path with those parameters that have a value. */
+/** Appends the parameters that have a value to the path. */
 export const withQuery = (path, parameters) => {
-  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "" && value !== null);
-  return given.length ? `${path}?${new URLSearchParams(given)}` : path;
+  const defined = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "" && value !== null);
+  return defined.length ? `${path}?${new URLSearchParams(defined)}` : path;
 };

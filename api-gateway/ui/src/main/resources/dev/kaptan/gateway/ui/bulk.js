@@ -1,95 +1,95 @@
-// What can be done with several objects of a kind at once; only what their user may do is offered.
+// Actions on several objects of one kind. Only those that the user is authorized for are shown.
 import { useState } from "preact/hooks";
 
+import { ConfirmDialog } from "./confirm-dialog.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
 import { pathOf } from "./kinds.js";
-import { html } from "./markup.js";
-import { Question } from "./question.js";
-import { useRights } from "./rights.js";
-import { cordon, label, remove, restart, RESTARTABLE, scale } from "./steps.js";
-import { t } from "./words.js";
+import { cordon, label, remove, restart, RESTARTABLE, scale } from "./operations.js";
+import { usePermissions } from "./permissions.js";
 
-const AT_A_TIME = 6;
+const CONCURRENCY = 6;
 
-/** For rows of more than these, only rights in all namespaces count. */
-const MOST_NAMESPACES = 5;
+/** For a selection from more namespaces, only cluster-wide permissions are checked. */
+const MAX_NAMESPACES = 5;
 
-/** As in actions.js, but `run` takes the path of one object, what was typed, and its metadata. */
+/** As in actions.js, but `run` takes one object's path, the input value and the object's metadata. */
 const actionsOf = (kind, count) =>
   [
-    kind.scales && {
+    kind.scalable && {
       title: t("Scale"),
-      right: { verb: "patch", subresource: "scale" },
+      permission: { verb: "patch", subresource: "scale" },
       input: { type: "number", min: 0, value: 1 },
-      text: t("How many Pods shall each of the {0} have?", count),
+      text: t("Replicas for each of the {0} workloads:", count),
       run: (path, replicas) => scale(path, Number(replicas)),
     },
     RESTARTABLE.has(kind.id) && {
       title: t("Restart"),
-      right: { verb: "patch" },
-      text: t("All Pods of the {0} are replaced, a few at a time.", count),
+      permission: { verb: "patch" },
+      text: t("Starts a rolling restart of {0} workloads.", count),
       run: path => restart(path),
     },
     ...(kind.id === "core/nodes"
       ? [
-          { title: t("Cordon"), right: { verb: "patch" }, text: t("No new Pods go to the {0}; those that are there stay.", count), run: path => cordon(path, true) },
-          { title: t("Uncordon"), right: { verb: "patch" }, text: t("New Pods may go to the {0} again.", count), run: path => cordon(path, false) },
+          { title: t("Cordon"), permission: { verb: "patch" }, text: t("Marks {0} nodes as unschedulable. Running Pods are not affected.", count), run: path => cordon(path, true) },
+          { title: t("Uncordon"), permission: { verb: "patch" }, text: t("Marks {0} nodes as schedulable.", count), run: path => cordon(path, false) },
         ]
       : []),
     {
       title: t("Label"),
-      right: { verb: "patch" },
+      permission: { verb: "patch" },
       input: { type: "text", pattern: "\\s*([^\\s=]+=\\S*|[^\\s=]+-)(\\s+([^\\s=]+=\\S*|[^\\s=]+-))*\\s*", placeholder: "tier=web old-", value: "" },
-      text: t("Labels to set, or to take away with a minus at their end:"),
+      text: t("Labels to set (key=value) or remove (key-):"),
       run: (path, text) => label(path, text),
     },
     {
       title: t("Delete"),
-      right: { verb: "delete" },
+      permission: { verb: "delete" },
       danger: true,
-      text: t("The {0} are deleted with all that they own. Nothing brings them back.", count),
-      run: (path, _, { uid }) => remove(path, uid).catch(failure => (failure.code === 404 ? null : Promise.reject(failure))),
+      text: t("Deletes {0} objects and their dependents. This cannot be undone.", count),
+      run: (path, _, { uid }) => remove(path, uid).catch(error => (error.code === 404 ? null : Promise.reject(error))),
     },
   ].filter(Boolean);
 
-/** Does it to a few at a time, and says at the end where it did not work. Another call tries only those again. */
+/** Runs an action on all entries and reports the failures at the end. Another call retries only those. */
 const forAll = (kind, entries, run) => {
-  let todo = entries.map(({ object }) => object.metadata);
-  return async (value, say, signal) => {
-    const left = [...todo];
+  let remaining = entries.map(({ object }) => object.metadata);
+  return async (value, setProgress, signal) => {
+    const queue = [...remaining];
     const failures = [];
-    let done = entries.length - todo.length;
+    let done = entries.length - remaining.length;
     const work = async () => {
-      for (let each = left.shift(); each && !signal.aborted; each = left.shift()) {
+      for (let each = queue.shift(); each && !signal.aborted; each = queue.shift()) {
         try {
           await run(pathOf(kind, each.namespace, each.name), value, each);
-          say(t("{0} of {1}", ++done, entries.length));
+          setProgress(t("{0} of {1}", ++done, entries.length));
         } catch ({ message }) {
           failures.push({ each, message });
         }
       }
     };
-    await Promise.all(Array.from({ length: AT_A_TIME }, work));
-    todo = failures.map(({ each }) => each);
+    await Promise.all(Array.from({ length: CONCURRENCY }, work));
+    remaining = failures.map(({ each }) => each);
     if (failures.length) {
       throw new Error(failures.map(({ each, message }) => `${each.name}: ${message}`).join("\n"));
     }
   };
 };
 
-/** Buttons for the chosen rows. */
-export const Bulk = ({ kind, entries, leave }) => {
-  const [asked, ask] = useState(null);
+/** The action buttons for the selected rows. */
+export const BulkActions = ({ kind, entries, onClear }) => {
+  const [pending, setPending] = useState(null);
   const actions = actionsOf(kind, entries.length);
   const all = [...new Set(entries.map(({ object }) => object.metadata.namespace))];
-  const namespaces = all.length > MOST_NAMESPACES ? [undefined] : all;
-  const rights = useRights(kind, {}, actions.flatMap(({ right }) => namespaces.map(namespace => ({ ...right, namespace }))));
-  const may = index => namespaces.every((_, at) => rights[index * namespaces.length + at]);
-  const begin = action => ask({ ...action, run: forAll(kind, entries, action.run) });
-  const close = () => ask(null);
-  return html`<span class="actions" role="group" aria-label=${t("Chosen")}>
-    <b>${t("{0} chosen", entries.length)}</b>
-    ${actions.map((action, index) => may(index) && html`<button class=${action.danger ? "danger" : ""} onClick=${() => begin(action)}>${action.title}</button>`)}
-    <button onClick=${leave}>${t("Choose none")}</button>
-    ${asked && html`<${Question} action=${asked} close=${close} />`}
+  const namespaces = all.length > MAX_NAMESPACES ? [undefined] : all;
+  const permissions = usePermissions(kind, {}, actions.flatMap(({ permission }) => namespaces.map(namespace => ({ ...permission, namespace }))));
+  const isAllowed = index => namespaces.every((_, at) => permissions[index * namespaces.length + at]);
+  const start = action => setPending({ ...action, run: forAll(kind, entries, action.run) });
+  const close = () => setPending(null);
+  return html`<span class="actions" role="group" aria-label=${t("Selected")}>
+    <b>${t("{0} selected", entries.length)}</b>
+    ${actions.map((action, index) => isAllowed(index) && html`<button class=${action.danger ? "danger" : ""} onClick=${() => start(action)}>${action.title}</button>`)}
+    <button onClick=${onClear}>${t("Clear selection")}</button>
+    ${pending && html`<${ConfirmDialog} action=${pending} close=${close} />`}
   </span>`;
 };

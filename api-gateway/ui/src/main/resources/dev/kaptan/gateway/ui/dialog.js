@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "preact/hooks";
 
-import { html } from "./markup.js";
+import { html } from "./html.js";
 
-/** A window before the page; Escape closes it. */
+/** A modal dialog. Escape closes it. */
 export const Dialog = ({ title, close, children }) => {
   const box = useRef();
   useEffect(() => box.current.showModal(), []);

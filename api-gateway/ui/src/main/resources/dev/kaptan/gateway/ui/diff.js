@@ -1,11 +1,11 @@
-/** Beyond this many comparisons all of the middle counts as changed. */
-const MOST = 4_000_000;
-const CONTEXT = 3;
+/** Above this number, all lines between the common prefix and suffix count as changed. */
+const MAX_COMPARISONS = 4_000_000;
+const CONTEXT_LINES = 3;
 
-const signed = (sign, lines) => lines.map(text => ({ sign, text }));
+const withSign = (sign, lines) => lines.map(text => ({ sign, text }));
 
-/** Lengths of the longest common subsequences of all ends of both. */
-const lengths = (a, b) => {
+/** Computes the length of the longest common subsequence for every pair of suffixes. */
+const lcsLengths = (a, b) => {
   const width = b.length + 1;
   const common = new Uint32Array((a.length + 1) * width);
   for (let i = a.length - 1; i >= 0; i--) {
@@ -17,28 +17,28 @@ const lengths = (a, b) => {
   return (i, j) => common[i * width + j];
 };
 
-const middle = (a, b) => {
-  if (a.length * b.length > MOST) {
-    return [...signed("-", a), ...signed("+", b)];
+const diffLines = (a, b) => {
+  if (a.length * b.length > MAX_COMPARISONS) {
+    return [...withSign("-", a), ...withSign("+", b)];
   }
-  const common = lengths(a, b);
-  const found = [];
+  const common = lcsLengths(a, b);
+  const result = [];
   let i = 0;
   let j = 0;
   while (i < a.length && j < b.length) {
     if (a[i] === b[j]) {
-      found.push({ sign: " ", text: a[i++] });
+      result.push({ sign: " ", text: a[i++] });
       j++;
     } else if (common(i + 1, j) >= common(i, j + 1)) {
-      found.push({ sign: "-", text: a[i++] });
+      result.push({ sign: "-", text: a[i++] });
     } else {
-      found.push({ sign: "+", text: b[j++] });
+      result.push({ sign: "+", text: b[j++] });
     }
   }
-  return [...found, ...signed("-", a.slice(i)), ...signed("+", b.slice(j))];
+  return [...result, ...withSign("-", a.slice(i)), ...withSign("+", b.slice(j))];
 };
 
-/** The changed lines between two texts with a few around them; parts left out are null. */
+/** Returns the changed lines of two texts with their context. Null stands for omitted lines. */
 export const changes = (before, after) => {
   const a = before.split("\n");
   const b = after.split("\n");
@@ -51,11 +51,11 @@ export const changes = (before, after) => {
     end++;
   }
   const all = [
-    ...signed(" ", a.slice(0, start)),
-    ...middle(a.slice(start, a.length - end), b.slice(start, b.length - end)),
-    ...signed(" ", a.slice(a.length - end)),
+    ...withSign(" ", a.slice(0, start)),
+    ...diffLines(a.slice(start, a.length - end), b.slice(start, b.length - end)),
+    ...withSign(" ", a.slice(a.length - end)),
   ];
-  const near = index => all.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some(({ sign }) => sign !== " ");
+  const near = index => all.slice(Math.max(0, index - CONTEXT_LINES), index + CONTEXT_LINES + 1).some(({ sign }) => sign !== " ");
   const shown = all.map((line, index) => (near(index) ? line : null));
   return shown.filter((line, index) => line || (index > 0 && shown[index - 1]));
 };

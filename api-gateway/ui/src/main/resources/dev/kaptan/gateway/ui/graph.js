@@ -1,6 +1,6 @@
-// What belongs to what in a namespace, and what reaches its Pods. Pure: it reads objects, never the API.
-import { explain } from "./trouble.js";
-import { t } from "./words.js";
+// Builds the graph of a namespace's owners, Pods, Services and routes. It never calls the API.
+import { explain } from "./diagnosis.js";
+import { t } from "./i18n.js";
 
 const PODS = "core/pods";
 const JOBS = "batch/jobs";
@@ -9,15 +9,15 @@ const SERVICES = "core/services";
 const SLICES = "discovery.k8s.io/endpointslices";
 const INGRESSES = "networking.k8s.io/ingresses";
 const ROUTES = "gateway.networking.k8s.io/httproutes";
-const SETS = "apps/replicasets";
-const STATEFUL = "apps/statefulsets";
-const OWNERS = ["apps/deployments", STATEFUL, "apps/daemonsets", "batch/cronjobs", SETS, JOBS, "core/replicationcontrollers"];
+const REPLICA_SETS = "apps/replicasets";
+const STATEFUL_SETS = "apps/statefulsets";
+const OWNERS = ["apps/deployments", STATEFUL_SETS, "apps/daemonsets", "batch/cronjobs", REPLICA_SETS, JOBS, "core/replicationcontrollers"];
 
-/** The kinds that a map is made of. */
-export const MAPPED = [...OWNERS, PODS, CLAIMS, SERVICES, SLICES, INGRESSES, ROUTES];
+/** The kinds that appear on the map. */
+export const GRAPH_KINDS = [...OWNERS, PODS, CLAIMS, SERVICES, SLICES, INGRESSES, ROUTES];
 
 const fraction = (some, all) => `${some ?? 0}/${all ?? 0}`;
-const ofReplicas = ({ spec, status }) => fraction(status?.readyReplicas, spec.replicas);
+const readyReplicas = ({ spec, status }) => fraction(status?.readyReplicas, spec.replicas);
 
 const phaseOf = ({ metadata, status }) => {
   if (metadata.deletionTimestamp) {
@@ -27,15 +27,15 @@ const phaseOf = ({ metadata, status }) => {
   return { Running: ready ? "Running" : "Starting", Succeeded: "Completed" }[status.phase] ?? status.phase;
 };
 
-/** What is worth a word where nothing is wrong. */
-const NOTES = {
-  "apps/deployments": ofReplicas,
-  [STATEFUL]: ofReplicas,
+/** The state that a card shows when its object has no problem. */
+const SUMMARIES = {
+  "apps/deployments": readyReplicas,
+  [STATEFUL_SETS]: readyReplicas,
   "apps/daemonsets": ({ status }) => fraction(status?.numberReady, status?.desiredNumberScheduled),
   "batch/cronjobs": ({ spec }) => spec.schedule,
-  [SETS]: ofReplicas,
+  [REPLICA_SETS]: readyReplicas,
   [JOBS]: ({ spec, status }) => fraction(status?.succeeded, spec.completions ?? spec.parallelism),
-  "core/replicationcontrollers": ofReplicas,
+  "core/replicationcontrollers": readyReplicas,
   [PODS]: phaseOf,
   [CLAIMS]: ({ status }) => status?.phase,
   [SERVICES]: ({ spec }) => spec.type,
@@ -45,61 +45,61 @@ const NOTES = {
 const PHASES = { Running: "good", Bound: "good", Completed: "plain" };
 
 const stateOf = (id, object, events) => {
-  const troubles = explain({ id }, object, events);
-  const worst = troubles.find(({ tone }) => tone === "bad") ?? troubles[0];
-  const note = NOTES[id](object) ?? "";
-  const tone = id === PODS || id === CLAIMS ? (PHASES[note] ?? "wait") : "plain";
-  return worst ? { state: worst.vague ? note : worst.reason, tone: worst.tone, why: worst.text } : { state: note, tone, why: "" };
+  const problems = explain({ id }, object, events);
+  const worst = problems.find(({ severity }) => severity === "bad") ?? problems[0];
+  const summary = SUMMARIES[id](object) ?? "";
+  const severity = id === PODS || id === CLAIMS ? (PHASES[summary] ?? "wait") : "plain";
+  return worst ? { state: worst.generic ? summary : worst.reason, severity: worst.severity, message: worst.text } : { state: summary, severity, message: "" };
 };
 
 const controllerOf = ({ metadata }) => metadata.ownerReferences?.find(({ controller }) => controller);
 
-/** The card at the left end of the line of owners. */
+/** Returns the top-level owner's card. */
 export const rootOf = card => (card.parent ? rootOf(card.parent) : card);
 
 const cardOf = (id, objects, state, key = objects[0].metadata.uid) => ({ key, id, objects, name: objects[0].metadata.name, ...state, children: [], links: [] });
 
-/** An owner of a kind that the map does not list, as its reference tells of it. */
-const strangerOf = owner => ({ key: owner.uid, owner, objects: [], name: owner.name, state: "", tone: "plain", why: "", children: [], links: [] });
+/** A card for an owner of another kind, built from the owner reference. */
+const externalOwnerCard = owner => ({ key: owner.uid, owner, objects: [], name: owner.name, state: "", severity: "plain", message: "", children: [], links: [] });
 
 const isComplete = ({ id, objects }) =>
   id === JOBS && objects[0].status?.conditions?.some(({ type, status }) => type === "Complete" && status === "True");
 
-const isIdle = ({ id, objects, children }) => id === SETS && objects[0].spec.replicas === 0 && !children.length;
+const isEmptyReplicaSet = ({ id, objects, children }) => id === REPLICA_SETS && objects[0].spec.replicas === 0 && !children.length;
 
-/** The trees of owners, with Pods of one owner in the same state on one card; and all cards by uid. */
-const grow = (lists, describe) => {
+/** Builds the owner trees, and an index of cards by UID. Pods with the same owner and state share a card. */
+const buildOwnerTrees = (lists, describe) => {
   const cards = new Map();
-  const keep = card => {
+  const register = card => {
     card.objects.forEach(({ metadata }) => cards.set(metadata.uid, card));
     return card;
   };
-  const owned = OWNERS.flatMap(id => lists[id].map(object => keep(cardOf(id, [object], describe(id, object)))));
+  const owned = OWNERS.flatMap(id => lists[id].map(object => register(cardOf(id, [object], describe(id, object)))));
   const pods = lists[PODS].map(pod => ({ pod, state: describe(PODS, pod) }));
-  const alike = ({ pod, state }) => `${controllerOf(pod)?.uid ?? pod.metadata.uid}/${state.state}`;
-  for (const [key, group] of Map.groupBy(pods, alike)) {
-    owned.push(keep(cardOf(PODS, group.map(({ pod }) => pod), group[0].state, key)));
+  const groupKey = ({ pod, state }) => `${controllerOf(pod)?.uid ?? pod.metadata.uid}/${state.state}`;
+  for (const [key, group] of Map.groupBy(pods, groupKey)) {
+    owned.push(register(cardOf(PODS, group.map(({ pod }) => pod), group[0].state, key)));
   }
-  const strangers = new Map();
+  const externalOwners = new Map();
   for (const card of owned) {
     const owner = controllerOf(card.objects[0]);
     if (owner && !cards.has(owner.uid)) {
-      strangers.set(owner.uid, strangerOf(owner));
-      cards.set(owner.uid, strangers.get(owner.uid));
+      externalOwners.set(owner.uid, externalOwnerCard(owner));
+      cards.set(owner.uid, externalOwners.get(owner.uid));
     }
     const parent = cards.get(owner?.uid);
-    // Nothing keeps objects from owning each other in a circle.
+    // Owner references can form a cycle.
     if (parent && rootOf(parent) !== card) {
       card.parent = parent;
       parent.children.push(card);
       if (isComplete(parent)) {
-        Object.assign(card, { tone: "plain", why: "" });
+        Object.assign(card, { severity: "plain", message: "" });
       }
     }
   }
-  const all = [...owned, ...strangers.values()];
+  const all = [...owned, ...externalOwners.values()];
   all.forEach(card => {
-    card.children = card.children.filter(child => !isIdle(child));
+    card.children = card.children.filter(child => !isEmptyReplicaSet(child));
   });
   return { cards, trees: all.filter(card => !card.parent) };
 };
@@ -107,8 +107,8 @@ const grow = (lists, describe) => {
 const claimsOf = ({ metadata, spec }) =>
   (spec.volumes ?? []).map(({ name, persistentVolumeClaim, ephemeral }) => persistentVolumeClaim?.claimName ?? (ephemeral && `${metadata.name}-${name}`));
 
-/** The StatefulSet that made a claim, which outlives the Pods of the set. */
-const makerOf = (claim, sets) =>
+/** Finds the StatefulSet that created a PersistentVolumeClaim, which outlives its Pod. */
+const statefulSetOf = (claim, sets) =>
   sets.find(({ metadata, spec }) =>
     spec.volumeClaimTemplates?.some(template => {
       const start = `${template.metadata?.name}-${metadata.name}-`;
@@ -116,94 +116,94 @@ const makerOf = (claim, sets) =>
     }),
   );
 
-/** Claims of the same Pods in the same state share a card, too. */
+/** PersistentVolumeClaims with the same Pods and state share a card. */
 const claimCards = (lists, describe, cards) => {
   const used = lists[PODS].flatMap(pod => claimsOf(pod).map(name => ({ name, card: cards.get(pod.metadata.uid) })));
   const users = Map.groupBy(used, ({ name }) => name);
   const claims = lists[CLAIMS].map(claim => {
-    const maker = cards.get(makerOf(claim, lists[STATEFUL])?.metadata.uid);
-    const own = users.get(claim.metadata.name)?.map(({ card }) => card) ?? [maker].filter(Boolean);
-    return { claim, state: describe(CLAIMS, claim), own: [...new Set(own)] };
+    const statefulSet = cards.get(statefulSetOf(claim, lists[STATEFUL_SETS])?.metadata.uid);
+    const consumers = users.get(claim.metadata.name)?.map(({ card }) => card) ?? [statefulSet].filter(Boolean);
+    return { claim, state: describe(CLAIMS, claim), consumers: [...new Set(consumers)] };
   });
-  const alike = ({ claim, state, own }) => [...(own.length ? own.map(({ key }) => key) : [claim.metadata.uid]), "claims", state.state].join("/");
-  return [...Map.groupBy(claims, alike)].map(([key, group]) => {
+  const groupKey = ({ claim, state, consumers }) => [...(consumers.length ? consumers.map(({ key }) => key) : [claim.metadata.uid]), "claims", state.state].join("/");
+  return [...Map.groupBy(claims, groupKey)].map(([key, group]) => {
     const card = cardOf(CLAIMS, group.map(({ claim }) => claim), group[0].state, key);
-    card.links = group[0].own.map(to => ({ to, uses: true }));
+    card.links = group[0].consumers.map(to => ({ to, uses: true }));
     return card;
   });
 };
 
-/** A Service reaches the Pods that its EndpointSlices name; `weak` are links to Pods that are not ready. */
+/** A Service links to the Pods in its EndpointSlices. Links to Pods that are not ready are `weak`. */
 const serviceCards = (lists, describe, cards) => {
   const slices = Map.groupBy(lists[SLICES], ({ metadata }) => metadata.labels?.["kubernetes.io/service-name"]);
   return lists[SERVICES].map(service => {
-    const own = slices.get(service.metadata.name) ?? [];
+    const serviceSlices = slices.get(service.metadata.name) ?? [];
     const card = cardOf(SERVICES, [service], describe(SERVICES, service));
     const ready = new Map();
-    for (const { targetRef, conditions } of own.flatMap(({ endpoints }) => endpoints ?? [])) {
+    for (const { targetRef, conditions } of serviceSlices.flatMap(({ endpoints }) => endpoints ?? [])) {
       const pods = cards.get(targetRef?.uid);
       if (pods) {
         ready.set(pods, ready.get(pods) || conditions?.ready !== false);
       }
     }
     card.links = [...ready].map(([to, is]) => ({ to, weak: !is }));
-    const [empty] = own.some(({ endpoints }) => endpoints?.length) ? [] : own.flatMap(slice => explain({ id: SLICES }, slice, []));
-    return empty ? Object.assign(card, { state: empty.reason, tone: empty.tone, why: empty.text }) : card;
+    const [empty] = serviceSlices.some(({ endpoints }) => endpoints?.length) ? [] : serviceSlices.flatMap(slice => explain({ id: SLICES }, slice, []));
+    return empty ? Object.assign(card, { state: empty.reason, severity: empty.severity, message: empty.text }) : card;
   });
 };
 
-const ofIngress = ({ spec }) =>
+const ingressBackends = ({ spec }) =>
   [spec.defaultBackend, ...(spec.rules ?? []).flatMap(({ http }) => (http?.paths ?? []).map(({ backend }) => backend))].map(backend => backend?.service?.name);
 
-const ofRoute = ({ spec }) =>
+const routeBackends = ({ spec }) =>
   (spec?.rules ?? [])
     .flatMap(({ backendRefs }) => backendRefs ?? [])
     .filter(({ kind = "Service", namespace }) => kind === "Service" && !namespace)
     .map(({ name }) => name);
 
-const routeCards = (id, backends, lists, describe, { named, seen }) =>
+const routeCards = (id, backends, lists, describe, { servicesByName, servicesVisible }) =>
   lists[id].map(route => {
     const card = cardOf(id, [route], describe(id, route));
     const names = [...new Set(backends(route))].filter(Boolean);
-    card.links = names.filter(name => named.has(name)).map(name => ({ to: named.get(name) }));
-    const missing = seen && names.find(name => !named.has(name));
-    return missing ? Object.assign(card, { state: "NoService", tone: "bad", why: t("It leads to the Service {0}, which is not there.", missing) }) : card;
+    card.links = names.filter(name => servicesByName.has(name)).map(name => ({ to: servicesByName.get(name) }));
+    const missing = servicesVisible && names.find(name => !servicesByName.has(name));
+    return missing ? Object.assign(card, { state: "NoService", severity: "bad", message: t("The backend Service {0} does not exist.", missing) }) : card;
   });
 
 /**
- * The map of whole objects by kind, of which those that the user may not see are left out: `trees` of owners, `beside` them Services and claims, and `routes`
- * that lead to Services. A card stands for one object or several in the same state; it has a `state`,
- * its `tone`, the reason `why`, and `links` to other cards.
+ * Builds the graph from full objects by kind; kinds that the user cannot list are absent. Returns the owner `trees`,
+ * the `related` Services and PersistentVolumeClaims, and the `routes` to Services. A card represents one or more
+ * objects in the same state, and has a `state`, a `severity`, a `message` and `links` to other cards.
  */
 export const graphOf = (found, warnings) => {
-  const lists = Object.fromEntries(MAPPED.map(id => [id, found[id] ?? []]));
-  const told = Map.groupBy(warnings, ({ involvedObject }) => involvedObject?.uid);
-  const describe = (id, object) => stateOf(id, object, told.get(object.metadata.uid) ?? []);
-  const { cards, trees } = grow(lists, describe);
+  const lists = Object.fromEntries(GRAPH_KINDS.map(id => [id, found[id] ?? []]));
+  const warningsByUid = Map.groupBy(warnings, ({ involvedObject }) => involvedObject?.uid);
+  const describe = (id, object) => stateOf(id, object, warningsByUid.get(object.metadata.uid) ?? []);
+  const { cards, trees } = buildOwnerTrees(lists, describe);
   const services = serviceCards(lists, describe, cards);
-  const known = { named: new Map(services.map(card => [card.name, card])), seen: Boolean(found[SERVICES]) };
+  const known = { servicesByName: new Map(services.map(card => [card.name, card])), servicesVisible: Boolean(found[SERVICES]) };
   return {
     trees,
-    beside: [...services, ...claimCards(lists, describe, cards)],
-    routes: [...routeCards(INGRESSES, ofIngress, lists, describe, known), ...routeCards(ROUTES, ofRoute, lists, describe, known)],
+    related: [...services, ...claimCards(lists, describe, cards)],
+    routes: [...routeCards(INGRESSES, ingressBackends, lists, describe, known), ...routeCards(ROUTES, routeBackends, lists, describe, known)],
   };
 };
 
-const holds = (card, uid) => card.key === uid || card.objects.some(({ metadata }) => metadata.uid === uid) || card.children.some(child => holds(child, uid));
+const contains = (card, uid) => card.key === uid || card.objects.some(({ metadata }) => metadata.uid === uid) || card.children.some(child => contains(child, uid));
 
-/** The part of a map that leads to an object, or that the object leads to. */
-export const around = ({ trees, beside, routes }, uid) => {
-  const start = [...trees, ...beside, ...routes].filter(card => holds(card, uid));
-  const onward = new Set(start);
-  for (const card of [...routes, ...beside].filter(each => onward.has(each))) {
-    card.links.forEach(({ to }) => onward.add(rootOf(to)));
+/** Returns the part of the graph that is upstream or downstream of an object. */
+export const subgraphAround = ({ trees, related, routes }, uid) => {
+  const start = [...trees, ...related, ...routes].filter(card => contains(card, uid));
+  const downstream = new Set(start);
+  for (const card of [...routes, ...related].filter(each => downstream.has(each))) {
+    card.links.forEach(({ to }) => downstream.add(rootOf(to)));
   }
-  const near = new Set(start);
-  for (const card of [...beside, ...routes]) {
-    if (card.links.some(({ to }) => near.has(rootOf(to)))) {
-      near.add(card);
+  const upstream = new Set(start);
+  for (const card of [...related, ...routes]) {
+    if (card.links.some(({ to }) => upstream.has(rootOf(to)))) {
+      upstream.add(card);
     }
   }
-  const kept = card => onward.has(card) || near.has(card);
-  return { trees: trees.filter(kept), beside: beside.filter(kept), routes: routes.filter(kept) };
+  const isIncluded = card => downstream.has(card) || upstream.has(card);
+  return { trees: trees.filter(isIncluded), related: related.filter(isIncluded), routes: routes.filter(isIncluded) };
 };

@@ -1,11 +1,11 @@
-// What the cluster serves, by discovery, and the ways to it.
-import { exactly, json } from "./api.js";
-import { cell } from "./cell.js";
+// The kinds that the cluster serves, from discovery, and their API paths and links.
+import { escapeFieldValue, json } from "./api.js";
+import { createStore } from "./store.js";
 
 const ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json";
 
-/** All kinds that can be listed, by id such as "apps/deployments" or "core/pods". */
-export const kinds = cell(new Map());
+/** All listable kinds, by an ID such as "apps/deployments" or "core/pods". */
+export const kinds = createStore(new Map());
 
 const kindOf = (group, version, resource) => ({
   id: `${group || "core"}/${resource.resource}`,
@@ -15,13 +15,13 @@ const kindOf = (group, version, resource) => ({
   apiVersion: group ? `${group}/${version}` : version,
   base: group ? `/apis/${group}/${version}` : `/api/${version}`,
   namespaced: resource.scope === "Namespaced",
-  // Extension servers name resources that take none, such as KubeVirt's "version".
+  // Extension servers may list resources without verbs, such as KubeVirt's "version".
   verbs: resource.verbs ?? [],
   shortNames: resource.shortNames ?? [],
-  scales: (resource.subresources ?? []).some(({ subresource }) => subresource === "scale"),
+  scalable: (resource.subresources ?? []).some(({ subresource }) => subresource === "scale"),
 });
 
-/** The kinds of discovery's documents; one counts in the first version that has it, which its group prefers. */
+/** Returns the kinds in the discovery documents, each in the most preferred version that has it. */
 export const kindsOf = documents => {
   const found = new Map();
   for (const { metadata, versions } of documents.flatMap(document => document.items)) {
@@ -37,7 +37,7 @@ export const kindsOf = documents => {
   return found;
 };
 
-/** Reads them again. */
+/** Refreshes `kinds` from the server. */
 export const discover = async () => {
   const found = kindsOf(await Promise.all(["/api", "/apis"].map(path => json(path, { accept: ACCEPT }))));
   if (JSON.stringify([...found]) !== JSON.stringify([...kinds.get()])) {
@@ -45,37 +45,37 @@ export const discover = async () => {
   }
 };
 
-/** The kind that an owner reference or an event means; undefined where it is not served. */
-export const kindNamed = (apiVersion, name) => {
+/** Finds the kind of an owner reference or an Event's object. Returns undefined if it is not served. */
+export const findKind = (apiVersion, name) => {
   const group = apiVersion?.includes("/") ? apiVersion.split("/")[0] : "";
   return [...kinds.get().values()].find(kind => kind.name === name && kind.group === group);
 };
 
-/** Whether its group is none of upstream's. */
+/** Whether the kind's group is not a built-in one. */
 export const isCustom = ({ group }) => group.includes(".") && !group.endsWith(".k8s.io");
 
-/** Tells an object from the others of its kind. */
+/** Identifies an object within its kind. */
 export const keyOf = ({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name}`;
 
-/** The same for all time; servers of others may give their objects no uid. */
+/** Returns the UID, or the key for objects of extension servers that set no UID. */
 export const idOf = object => object.metadata.uid ?? keyOf(object);
 
-/** Where the API has a list, or an object where a name is given. */
+/** Returns the API path of a list, or of an object if a name is given. */
 export const pathOf = (kind, namespace, name) => {
   const scope = kind.namespaced && namespace ? `/namespaces/${encodeURIComponent(namespace)}` : "";
   return `${kind.base}${scope}/${kind.plural}${name ? `/${encodeURIComponent(name)}` : ""}`;
 };
 
-/** The path and the query for the events about an object. */
+/** Returns the path and query for an object's Events. */
 export const eventsOf = (kind, namespace, name) => [
   `/api/v1/namespaces/${encodeURIComponent(namespace || "default")}/events`,
-  { fieldSelector: `involvedObject.kind=${kind.name},involvedObject.name=${exactly(name)}` },
+  { fieldSelector: `involvedObject.kind=${kind.name},involvedObject.name=${escapeFieldValue(name)}` },
 ];
 
 const link = (...parts) => `#/${parts.map(part => encodeURIComponent(part)).join("/")}`;
 
 export const listHref = kind => link("list", ...kind.id.split("/"));
 
-/** The page of an object; `more` is a tab and what it takes. */
+/** Returns the link to an object's page. `more` is a tab and its arguments. */
 export const objectHref = (kind, namespace, name, ...more) =>
   link("object", ...kind.id.split("/"), namespace || "-", name, ...more);

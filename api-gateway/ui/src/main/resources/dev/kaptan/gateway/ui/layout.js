@@ -1,32 +1,32 @@
-// Where the cards of a map stand: owners on the left, then their Pods, what these use, and what reaches them.
+// Positions the map's cards in columns: owners, Pods, Services and PersistentVolumeClaims, and routes.
 import { rootOf } from "./graph.js";
 
-export const HEIGHT = 46;
-const ROW = 58;
-const PART = 26;
-const BETWEEN = 14;
+export const CARD_HEIGHT = 46;
+const ROW_HEIGHT = 58;
+const MEMBER_HEIGHT = 26;
+const COMPONENT_GAP = 14;
 
-/** Of a card with many objects, these are listed when it is opened. */
-export const MOST_PARTS = 50;
+/** The number of objects that an expanded card lists. */
+export const MAX_MEMBERS = 50;
 
-/** Columns from that of the Pods on; all other kinds own something and stand on its left. */
-const BEHIND_PODS = {
+/** Columns relative to the Pod column. All other kinds are owners and stand to its left. */
+const COLUMN_OFFSETS = {
   "core/pods": 0,
   "core/services": 1,
   "core/persistentvolumeclaims": 1,
   "networking.k8s.io/ingresses": 2,
   "gateway.networking.k8s.io/httproutes": 2,
 };
-const behindPods = ({ id }) => BEHIND_PODS[id] ?? 0;
-const isOwner = ({ id }) => BEHIND_PODS[id] === undefined;
+const columnOffset = ({ id }) => COLUMN_OFFSETS[id] ?? 0;
+const isOwner = ({ id }) => COLUMN_OFFSETS[id] === undefined;
 
-const COLUMNS = Object.keys(BEHIND_PODS);
+const COLUMNS = Object.keys(COLUMN_OFFSETS);
 
 const byName = (a, b) => a.name.localeCompare(b.name) || a.key.localeCompare(b.key);
 const byColumn = (a, b) => COLUMNS.indexOf(a.id) - COLUMNS.indexOf(b.id) || byName(a, b);
 
-/** Puts together what is connected, so that lines cross no strangers. */
-export const islandsOf = ({ trees, beside, routes }) => {
+/** Groups the cards into connected components, so that edges do not cross unrelated cards. */
+export const componentsOf = ({ trees, related, routes }) => {
   const leaders = new Map();
   const leaderOf = card => {
     let leader = rootOf(card);
@@ -35,7 +35,7 @@ export const islandsOf = ({ trees, beside, routes }) => {
     }
     return leader;
   };
-  for (const card of [...beside, ...routes]) {
+  for (const card of [...related, ...routes]) {
     for (const { to } of card.links) {
       const [one, other] = [leaderOf(card), leaderOf(to)];
       if (one !== other) {
@@ -43,40 +43,37 @@ export const islandsOf = ({ trees, beside, routes }) => {
       }
     }
   }
-  const islands = [...Map.groupBy([...trees, ...beside, ...routes], leaderOf).values()];
-  return islands.map(cards => cards.sort(byColumn)).sort(([a], [b]) => byName(a, b));
+  const components = [...Map.groupBy([...trees, ...related, ...routes], leaderOf).values()];
+  return components.map(cards => cards.sort(byColumn)).sort(([a], [b]) => byName(a, b));
 };
 
-/** Whether the objects of a card are listed below it. */
+/** Whether a card is expanded to list its objects. */
 export const isOpen = ({ key, objects }, opened) => objects.length > 1 && opened.has(key);
 
 const depthOf = card => (card.parent ? 1 + depthOf(card.parent) : 0);
-const ownersIn = card => (isOwner(card) ? 1 + Math.max(0, ...card.children.map(ownersIn)) : 0);
+const ownerDepth = card => (isOwner(card) ? 1 + Math.max(0, ...card.children.map(ownerDepth)) : 0);
 
-/**
- * Places for the cards of islands: each with its `column` and its `top` in pixels. Cards whose key is
- * in `opened` have room below them for their objects.
- */
-export const layout = (islands, opened) => {
-  const pods = islands.flat().reduce((most, card) => Math.max(most, ownersIn(card)), 0);
+/** Assigns each card a `column` and a `top` in pixels. Cards whose key is in `opened` get space for their objects. */
+export const layout = (components, opened) => {
+  const pods = components.flat().reduce((max, card) => Math.max(max, ownerDepth(card)), 0);
   const places = new Map();
-  const put = (card, top) => {
-    places.set(card, { column: isOwner(card) ? depthOf(card) : pods + behindPods(card), top });
-    return top + ROW + (isOpen(card, opened) ? PART * Math.min(card.objects.length, MOST_PARTS + 1) : 0);
+  const place = (card, top) => {
+    places.set(card, { column: isOwner(card) ? depthOf(card) : pods + columnOffset(card), top });
+    return top + ROW_HEIGHT + (isOpen(card, opened) ? MEMBER_HEIGHT * Math.min(card.objects.length, MAX_MEMBERS + 1) : 0);
   };
-  const grow = (card, top) => Math.max(put(card, top), card.children.sort(byName).reduce((next, child) => grow(child, next), top));
-  const settle = (cards, top) => {
-    // As near to what they lead to as there is room.
-    const wanted = card => Math.max(top, Math.min(...card.links.map(({ to }) => places.get(to)?.top ?? top)));
-    const near = cards.map(card => [card.links.length ? wanted(card) : top, card]).sort(([a], [b]) => a - b);
-    return near.reduce((next, [at, card]) => put(card, Math.max(next, at)), top);
+  const placeTree = (card, top) => Math.max(place(card, top), card.children.sort(byName).reduce((next, child) => placeTree(child, next), top));
+  const placeNearTargets = (cards, top) => {
+    // Each card goes as close to its link targets as free space allows.
+    const preferredTop = card => Math.max(top, Math.min(...card.links.map(({ to }) => places.get(to)?.top ?? top)));
+    const near = cards.map(card => [card.links.length ? preferredTop(card) : top, card]).sort(([a], [b]) => a - b);
+    return near.reduce((next, [at, card]) => place(card, Math.max(next, at)), top);
   };
   let top = 0;
-  for (const cards of islands) {
-    const parts = [0, 1, 2].map(column => cards.filter(card => behindPods(card) === column));
-    const ends = [parts[0].reduce((next, card) => grow(card, next), top), settle(parts[1], top), settle(parts[2], top)];
-    top = Math.max(...ends) + BETWEEN;
+  for (const cards of components) {
+    const parts = [0, 1, 2].map(column => cards.filter(card => columnOffset(card) === column));
+    const ends = [parts[0].reduce((next, card) => placeTree(card, next), top), placeNearTargets(parts[1], top), placeNearTargets(parts[2], top)];
+    top = Math.max(...ends) + COMPONENT_GAP;
   }
-  const columns = [...places.values()].reduce((most, { column }) => Math.max(most, column + 1), 1);
+  const columns = [...places.values()].reduce((max, { column }) => Math.max(max, column + 1), 1);
   return { places, columns, height: top };
 };

@@ -1,29 +1,29 @@
-// The frame around every page: who uses it, where they are, and how they get elsewhere.
+// The application shell: session, routing, navigation and keyboard shortcuts.
 import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import { cell, kept } from "./cell.js";
 import { Dialog } from "./dialog.js";
-import { isTyping } from "./grid.js";
+import { html } from "./html.js";
+import { language, t } from "./i18n.js";
+import { disconnected, stopLists, useList } from "./informer.js";
 import { discover, isCustom, kinds, listHref } from "./kinds.js";
 import { List, titleOf } from "./list.js";
-import { disconnected, forgetLists, useLive } from "./live.js";
 import { MapPage } from "./map.js";
-import { html } from "./markup.js";
 import { ObjectPage } from "./object.js";
 import { Overview } from "./overview.js";
-import { forgetRights } from "./rights.js";
+import { clearPermissions } from "./permissions.js";
 import { session } from "./session.js";
-import { begin, isInvited, SignIn, signOut } from "./sign-in.js";
-import { language, t } from "./words.js";
+import { hasLoginCode, SignIn, signOut, startSession } from "./sign-in.js";
+import { createStore, persistentStore } from "./store.js";
+import { isTyping } from "./table.js";
 
-const DISCOVERY = 30_000;
+const DISCOVERY_INTERVAL_MS = 30_000;
 
-const route = cell(location.hash);
+const route = createStore(location.hash);
 addEventListener("hashchange", async () => {
-  // A link that is pasted into the open page does not load it again.
-  if (isInvited()) {
-    await begin();
+  // Pasting a sign-in link into an open tab does not reload the page.
+  if (hasLoginCode()) {
+    await startSession();
   }
   route.set(location.hash);
 });
@@ -36,21 +36,21 @@ const partsOf = hash => {
   }
 };
 
-/** Empty for all of them. */
-const namespace = kept("kaptan.namespace", "");
-const theme = kept("kaptan.theme", "auto");
-const THEMES = { auto: "light", light: "dark", dark: "auto" };
+/** Empty for all namespaces. */
+const namespace = persistentStore("kaptan.namespace", "");
+const theme = persistentStore("kaptan.theme", "auto");
+const NEXT_THEME = { auto: "light", light: "dark", dark: "auto" };
 
-const showTheme = () => {
+const applyTheme = () => {
   document.documentElement.dataset.theme = theme.get();
 };
-const showLanguage = () => {
+const applyLanguage = () => {
   document.documentElement.lang = language.get();
 };
-theme.follow(showTheme);
-language.follow(showLanguage);
-showTheme();
-showLanguage();
+theme.subscribe(applyTheme);
+language.subscribe(applyLanguage);
+applyTheme();
+applyLanguage();
 
 const SECTIONS = [
   ["Workloads", ["core/pods", "apps/deployments", "apps/statefulsets", "apps/daemonsets", "batch/jobs", "batch/cronjobs", "autoscaling/horizontalpodautoscalers"]],
@@ -59,14 +59,14 @@ const SECTIONS = [
   ["Storage", ["core/persistentvolumeclaims", "core/persistentvolumes", "storage.k8s.io/storageclasses"]],
   ["Cluster", ["core/nodes", "core/namespaces", "core/events", "apiextensions.k8s.io/customresourcedefinitions"]],
 ];
-const PLACED = new Set(SECTIONS.flatMap(([, ids]) => ids));
+const SECTION_KINDS = new Set(SECTIONS.flatMap(([, ids]) => ids));
 
 const sectionsOf = served => {
-  const others = [...served.values()].filter(({ id, group }) => !PLACED.has(id) && group !== "metrics.k8s.io");
+  const others = [...served.values()].filter(({ id, group }) => !SECTION_KINDS.has(id) && group !== "metrics.k8s.io");
   return [
     ...SECTIONS.map(([title, ids]) => [title, ids.map(id => served.get(id)).filter(Boolean)]),
     ["Custom resources", others.filter(isCustom)],
-    ["Everything else", others.filter(kind => !isCustom(kind))],
+    ["Other resources", others.filter(kind => !isCustom(kind))],
   ].filter(([, found]) => found.length);
 };
 
@@ -77,41 +77,41 @@ const sectionTitles = {
   Storage: () => t("Storage"),
   Cluster: () => t("Cluster"),
   "Custom resources": () => t("Custom resources"),
-  "Everything else": () => t("Everything else"),
+  "Other resources": () => t("Other resources"),
 };
 
 const Navigation = ({ current }) => {
-  const here = id => (id === current ? "page" : undefined);
+  const ariaCurrent = id => (id === current ? "page" : undefined);
   return html`<nav class="kinds" aria-label=${t("Kinds")}>
-    <a class="overview" href="#/" aria-current=${here("")}>${t("Overview")}</a>
-    <a href="#/map" aria-current=${here("map")}>${t("Map")}</a>
+    <a class="overview" href="#/" aria-current=${ariaCurrent("")}>${t("Overview")}</a>
+    <a href="#/map" aria-current=${ariaCurrent("map")}>${t("Map")}</a>
     ${sectionsOf(kinds.use()).map(
-      ([title, found]) => html`<details key=${title} open=${title !== "Everything else" || found.some(({ id }) => id === current)}>
+      ([title, found]) => html`<details key=${title} open=${title !== "Other resources" || found.some(({ id }) => id === current)}>
         <summary>${sectionTitles[title]()}</summary>
-        ${found.map(kind => html`<a key=${kind.id} href=${listHref(kind)} aria-current=${here(kind.id)} title=${kind.apiVersion}>${titleOf(kind)}</a>`)}
+        ${found.map(kind => html`<a key=${kind.id} href=${listHref(kind)} aria-current=${ariaCurrent(kind.id)} title=${kind.apiVersion}>${titleOf(kind)}</a>`)}
       </details>`,
     )}
   </nav>`;
 };
 
 const Namespaces = () => {
-  const chosen = namespace.use();
-  const live = useLive("/api/v1/namespaces");
-  const names = live.entries.map(({ object }) => object.metadata.name).sort();
+  const selectedNamespace = namespace.use();
+  const list = useList("/api/v1/namespaces");
+  const names = list.entries.map(({ object }) => object.metadata.name).sort();
   const change = event => namespace.set(event.target.value.trim());
-  if (live.state === "refused") {
-    return html`<input id="namespace" aria-label=${t("Namespace")} placeholder=${t("Namespace")} value=${chosen} onChange=${change} />`;
+  if (list.state === "rejected") {
+    return html`<input id="namespace" aria-label=${t("Namespace")} placeholder=${t("Namespace")} value=${selectedNamespace} onChange=${change} />`;
   }
-  return html`<select id="namespace" aria-label=${t("Namespace")} value=${chosen} onChange=${change}>
+  return html`<select id="namespace" aria-label=${t("Namespace")} value=${selectedNamespace} onChange=${change}>
     <option value="">${t("All namespaces")}</option>
-    ${[...new Set([...names, chosen])].filter(Boolean).map(name => html`<option key=${name} value=${name}>${name}</option>`)}
+    ${[...new Set([...names, selectedNamespace])].filter(Boolean).map(name => html`<option key=${name} value=${name}>${name}</option>`)}
   </select>`;
 };
 
-/** Finds a kind by a part of its name or by its short name. */
+/** Finds a kind by part of its name or by its short name. */
 const GoTo = ({ close }) => {
-  const [typed, type] = useState("");
-  const word = typed.trim().toLowerCase();
+  const [input, setInput] = useState("");
+  const word = input.trim().toLowerCase();
   const rank = ({ plural, shortNames }) => (shortNames.includes(word) ? 0 : plural.startsWith(word) ? 1 : 2);
   const found = [...kinds.get().values()]
     .filter(({ id, shortNames }) => id.includes(word) || shortNames.includes(word))
@@ -126,8 +126,8 @@ const GoTo = ({ close }) => {
   };
   return html`<${Dialog} title=${t("Go to")} close=${close}>
     <form onSubmit=${submit}>
-      <input autofocus aria-label=${t("Kind")} placeholder="deploy, svc, nodes…" value=${typed} onInput=${event => type(event.target.value)} />
-      <ul class="found">${found.map(kind => html`<li><a href=${listHref(kind)} onClick=${close}>${titleOf(kind)} <small>${kind.apiVersion}</small></a></li>`)}</ul>
+      <input autofocus aria-label=${t("Kind")} placeholder="deploy, svc, nodes…" value=${input} onInput=${event => setInput(event.target.value)} />
+      <ul class="results">${found.map(kind => html`<li><a href=${listHref(kind)} onClick=${close}>${titleOf(kind)} <small>${kind.apiVersion}</small></a></li>`)}</ul>
     </form>
   <//>`;
 };
@@ -137,14 +137,14 @@ const Help = ({ close }) => {
     ["?", t("This help")],
     [":", t("Go to a kind")],
     ["/", t("Filter")],
-    ["j k ↓ ↑", t("Choose a row")],
-    ["Enter", t("Open it")],
-    [t("Space"), t("Choose it for a change of several")],
+    ["j k ↓ ↑", t("Move between rows")],
+    ["Enter", t("Open the row")],
+    [t("Space"), t("Select the row for a bulk action")],
     ["Backspace", t("Back")],
     ["h", t("Overview")],
     ["m", t("Map")],
   ];
-  return html`<${Dialog} title=${t("Keys")} close=${close}>
+  return html`<${Dialog} title=${t("Keyboard shortcuts")} close=${close}>
     <dl class="keys">${keys.map(([key, text]) => html`<div><dt><kbd>${key}</kbd></dt><dd>${text}</dd></div>`)}</dl>
     <form method="dialog"><button class="main" autofocus>${t("Close")}</button></form>
   <//>`;
@@ -165,7 +165,7 @@ const KEYS = {
 
 const useKeys = open =>
   useEffect(() => {
-    const press = event => {
+    const onKeyDown = event => {
       if (event.key === "Escape" && event.target.id === "filter") {
         event.target.blur();
       } else if (!isTyping(event) && KEYS[event.key]) {
@@ -173,21 +173,21 @@ const useKeys = open =>
         KEYS[event.key](open);
       }
     };
-    addEventListener("keydown", press);
-    return () => removeEventListener("keydown", press);
+    addEventListener("keydown", onKeyDown);
+    return () => removeEventListener("keydown", onKeyDown);
   }, []);
 
-const Top = ({ user, open }) => {
+const TopBar = ({ user, open }) => {
   const offline = disconnected.use();
   const themes = { auto: "◐", light: "☀", dark: "☾" };
   return html`<header class="top">
     <a class="home" href="#/"><img src="icon.svg" alt="" width="24" height="24" /> Kaptan</a>
     <${Namespaces} />
     <button onClick=${() => open("go")}>${t("Go to")} <kbd>:</kbd></button>
-    <span class="space" role="status">${offline && html`<span class="state bad">${t("No connection. Trying again…")}</span>`}</span>
+    <span class="space" role="status">${offline && html`<span class="state bad">${t("No connection. Retrying…")}</span>`}</span>
     <a href="/swagger-ui/">Swagger UI</a>
-    <button title=${t("Keys")} onClick=${() => open("help")}>?</button>
-    <button title=${t("Light or dark")} onClick=${() => theme.set(THEMES[theme.get()])}>${themes[theme.use()]}</button>
+    <button title=${t("Keyboard shortcuts")} onClick=${() => open("help")}>?</button>
+    <button title=${t("Theme")} onClick=${() => theme.set(NEXT_THEME[theme.get()])}>${themes[theme.use()]}</button>
     <button title="English, Türkçe" onClick=${() => language.set(language.get() === "tr" ? "en" : "tr")}>${language.get() === "tr" ? "EN" : "TR"}</button>
     <span class="user" title=${user.groups?.join("\n")}>${user.username}</span>
     <button onClick=${signOut}>${t("Sign out")}</button>
@@ -195,22 +195,22 @@ const Top = ({ user, open }) => {
 };
 
 const Page = ({ parts }) => {
-  const chosen = namespace.use();
+  const selectedNamespace = namespace.use();
   const served = kinds.use();
-  const [page, group, plural, within, name, tab, ...more] = parts;
+  const [page, group, plural, objectNamespace, name, tab, ...more] = parts;
   if (page === "map") {
-    return html`<${MapPage} namespace=${chosen} choose=${namespace.set} />`;
+    return html`<${MapPage} namespace=${selectedNamespace} onSelect=${namespace.set} />`;
   }
   if (page !== "list" && page !== "object") {
-    return html`<${Overview} namespace=${chosen} />`;
+    return html`<${Overview} namespace=${selectedNamespace} />`;
   }
   const kind = served.get(`${group}/${plural}`);
   if (!kind) {
-    return html`<div class="page"><p class="quiet">${served.size ? t("This cluster does not serve {0}.", plural) : t("Loading…")}</p></div>`;
+    return html`<div class="page"><p class="muted">${served.size ? t("This cluster does not serve {0}.", plural) : t("Loading…")}</p></div>`;
   }
   return page === "list"
-    ? html`<${List} key=${kind.id} kind=${kind} namespace=${kind.namespaced ? chosen : ""} />`
-    : html`<${ObjectPage} key=${parts.slice(0, 5).join("/")} kind=${kind} namespace=${within === "-" ? "" : within} name=${name} tab=${tab} more=${more} />`;
+    ? html`<${List} key=${kind.id} kind=${kind} namespace=${kind.namespaced ? selectedNamespace : ""} />`
+    : html`<${ObjectPage} key=${parts.slice(0, 5).join("/")} kind=${kind} namespace=${objectNamespace === "-" ? "" : objectNamespace} name=${name} tab=${tab} more=${more} />`;
 };
 
 const Cluster = ({ user }) => {
@@ -218,16 +218,16 @@ const Cluster = ({ user }) => {
   const parts = partsOf(route.use());
   useKeys(open);
   useEffect(() => {
-    // New kinds appear while the page is open; a failure shows in the lists.
-    const look = () => discover().catch(() => {});
+    // Picks up new CRDs. Errors are ignored here, because the lists show them.
+    const refresh = () => discover().catch(() => {});
     if (!kinds.get().size) {
-      look();
+      refresh();
     }
-    const timer = setInterval(look, DISCOVERY);
+    const timer = setInterval(refresh, DISCOVERY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
   const close = () => open(null);
-  return html`<${Top} user=${user} open=${open} />
+  return html`<${TopBar} user=${user} open=${open} />
     <${Navigation} current=${parts[0] === "map" ? "map" : parts.slice(1, 3).join("/")} />
     <main><${Page} parts=${parts} /></main>
     ${dialog === "go" && html`<${GoTo} close=${close} />`} ${dialog === "help" && html`<${Help} close=${close} />`}`;
@@ -235,20 +235,20 @@ const Cluster = ({ user }) => {
 
 const App = () => {
   language.use();
-  const { state, waits, user, reason } = session.use();
+  const { state, retrying, user, reason } = session.use();
   if (state === "starting") {
-    return waits ? html`<main class="sign-in"><p class="notice wait" role="status">${t("No connection. Trying again…")}</p></main>` : null;
+    return retrying ? html`<main class="sign-in"><p class="notice wait" role="status">${t("No connection. Retrying…")}</p></main>` : null;
   }
   return state === "in" ? html`<${Cluster} user=${user} />` : html`<${SignIn} reason=${reason} />`;
 };
 
-session.follow(() => {
+session.subscribe(() => {
   if (session.get().state === "out") {
-    forgetLists();
-    forgetRights();
+    stopLists();
+    clearPermissions();
     kinds.set(new Map());
   }
 });
 
 render(html`<${App} />`, document.getElementById("app"));
-begin();
+startSession();

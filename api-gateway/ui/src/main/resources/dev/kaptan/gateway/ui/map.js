@@ -1,39 +1,39 @@
-// The map of a namespace: what belongs to what, what reaches which Pods, and what of it is broken.
+// The resource map of a namespace: ownership, routes to Pods, and problems.
 import { useState } from "preact/hooks";
 
-import { toneOf } from "./columns.js";
-import { Drawing } from "./drawing.js";
-import { around, graphOf, MAPPED } from "./graph.js";
+import { severityOf } from "./columns.js";
+import { GraphView } from "./graph-view.js";
+import { GRAPH_KINDS, graphOf, subgraphAround } from "./graph.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
+import { FULL_OBJECTS, useList } from "./informer.js";
 import { kinds, pathOf } from "./kinds.js";
-import { islandsOf } from "./layout.js";
-import { useLive, WHOLE } from "./live.js";
-import { html } from "./markup.js";
-import { Refused } from "./overview.js";
-import { useClock } from "./time.js";
-import { t } from "./words.js";
+import { componentsOf } from "./layout.js";
+import { Forbidden } from "./overview.js";
+import { useRefresh } from "./time.js";
 
-/** More than these nobody looks through; the filter finds the others. */
-const MOST = 200;
+/** Larger maps are unreadable. The filter finds the omitted components. */
+const MAX_COMPONENTS = 200;
 
 const objectsOf = ({ entries }) => entries.map(({ object }) => object);
 
-/** The `graph` of a namespace, once all of it was read. Lists that the user may not see are left out. */
+/** Returns a namespace's `graph` once all lists have loaded. Kinds that the user cannot list are omitted. */
 const useGraph = namespace => {
-  useClock(5000);
+  useRefresh(5000);
   const served = kinds.use();
-  const useObjects = (id, query = {}) => useLive(served.has(id) && pathOf(served.get(id), namespace), query, WHOLE);
+  const useObjects = (id, query = {}) => useList(served.has(id) && pathOf(served.get(id), namespace), query, FULL_OBJECTS);
   const warnings = useObjects("core/events", { fieldSelector: "type=Warning" });
-  const lists = MAPPED.map(id => [id, useObjects(id)]);
-  const isSettled = ([id, { state }]) => !served.has(id) || state === "ready" || state === "refused";
+  const lists = GRAPH_KINDS.map(id => [id, useObjects(id)]);
+  const isSettled = ([id, { state }]) => !served.has(id) || state === "ready" || state === "rejected";
   if (!served.size || !lists.every(isSettled)) {
     return {};
   }
-  const seen = lists.filter(([, { state }]) => state === "ready").map(([id, live]) => [id, objectsOf(live)]);
-  const found = Object.fromEntries(seen);
-  return { graph: graphOf(found, objectsOf(warnings)), refused: !found["core/pods"] };
+  const visible = lists.filter(([, { state }]) => state === "ready").map(([id, list]) => [id, objectsOf(list)]);
+  const found = Object.fromEntries(visible);
+  return { graph: graphOf(found, objectsOf(warnings)), forbidden: !found["core/pods"] };
 };
 
-const Loading = () => html`<p class="quiet" aria-busy="true">${t("Loading…")}</p>`;
+const Loading = () => html`<p class="muted" aria-busy="true">${t("Loading…")}</p>`;
 
 const wordsOf = ({ name, state, objects, children }) => [
   name,
@@ -42,67 +42,67 @@ const wordsOf = ({ name, state, objects, children }) => [
   ...children.flatMap(wordsOf),
 ];
 
-const matching = (islands, filter) => {
+const matching = (components, filter) => {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   const textOf = cards => cards.flatMap(wordsOf).join("\n").toLowerCase();
-  return words.length ? islands.filter(cards => words.every(word => textOf(cards).includes(word))) : islands;
+  return words.length ? components.filter(cards => words.every(word => textOf(cards).includes(word))) : components;
 };
 
-const isBroken = ({ why, children }) => why !== "" || children.some(isBroken);
+const hasProblem = ({ message, children }) => message !== "" || children.some(hasProblem);
 
-const OfNamespace = ({ namespace }) => {
-  const { graph, refused } = useGraph(namespace);
+const NamespaceMap = ({ namespace }) => {
+  const { graph, forbidden } = useGraph(namespace);
   const [filter, setFilter] = useState("");
-  const [broken, setBroken] = useState(false);
+  const [problemsOnly, setProblemsOnly] = useState(false);
   const [plain, setPlain] = useState(false);
-  const all = graph ? islandsOf(graph) : [];
-  const found = matching(broken ? all.filter(cards => cards.some(isBroken)) : all, filter);
-  const shown = found.slice(0, MOST);
-  const box = (title, checked, check) => html`<label><input type="checkbox" checked=${checked} onChange=${event => check(event.target.checked)} /> ${title}</label>`;
+  const all = graph ? componentsOf(graph) : [];
+  const found = matching(problemsOnly ? all.filter(cards => cards.some(hasProblem)) : all, filter);
+  const shown = found.slice(0, MAX_COMPONENTS);
+  const checkbox = (title, checked, setChecked) => html`<label><input type="checkbox" checked=${checked} onChange=${event => setChecked(event.target.checked)} /> ${title}</label>`;
   return html`<div class="page">
     <header class="bar">
       <h1>${t("Map")} <small>${namespace}</small></h1>
       <input id="filter" type="search" placeholder=${t("Filter by name, state or label (/)")} value=${filter} onInput=${event => setFilter(event.target.value)} />
-      ${box(t("Only what is broken"), broken, setBroken)} ${box(t("As a list"), plain, setPlain)}
+      ${checkbox(t("Problems only"), problemsOnly, setProblemsOnly)} ${checkbox(t("As a list"), plain, setPlain)}
     </header>
-    ${refused && html`<${Refused} namespace=${namespace} />`} ${!graph && html`<${Loading} />`}
-    ${graph && !shown.length && html`<p class="quiet">${all.length ? t("Nothing matches.") : t("There are none.")}</p>`}
-    ${shown.length > 0 && html`<${Drawing} islands=${shown} namespace=${namespace} plain=${plain} />`}
-    ${found.length > shown.length && html`<p class="quiet">${t("{0} more are left out: the filter finds them.", found.length - shown.length)}</p>`}
+    ${forbidden && html`<${Forbidden} namespace=${namespace} />`} ${!graph && html`<${Loading} />`}
+    ${graph && !shown.length && html`<p class="muted">${all.length ? t("Nothing matches.") : t("No resources found.")}</p>`}
+    ${shown.length > 0 && html`<${GraphView} components=${shown} namespace=${namespace} plain=${plain} />`}
+    ${found.length > shown.length && html`<p class="muted">${t("{0} more are not shown. Use the filter to find them.", found.length - shown.length)}</p>`}
   </div>`;
 };
 
-/** Maps are of one namespace. */
-const Choice = ({ choose }) => {
-  const live = useLive("/api/v1/pods");
-  const status = live.columns.findIndex(({ name }) => name === "Status");
-  const groups = [...Map.groupBy(live.entries, ({ object }) => object.metadata.namespace)].sort(([a], [b]) => a.localeCompare(b));
-  const badIn = pods => pods.filter(({ cells }) => toneOf(String(cells[status])) === "bad").length;
+/** A map covers one namespace. */
+const NamespacePicker = ({ onSelect }) => {
+  const list = useList("/api/v1/pods");
+  const status = list.columns.findIndex(({ name }) => name === "Status");
+  const groups = [...Map.groupBy(list.entries, ({ object }) => object.metadata.namespace)].sort(([a], [b]) => a.localeCompare(b));
+  const failingIn = pods => pods.filter(({ cells }) => severityOf(String(cells[status])) === "bad").length;
   return html`<div class="page">
     <h1>${t("Map")}</h1>
-    ${live.state === "loading" && html`<${Loading} />`} ${live.state === "refused" && html`<${Refused} />`}
-    <p class="quiet">${t("Choose a namespace.")}</p>
+    ${list.state === "loading" && html`<${Loading} />`} ${list.state === "rejected" && html`<${Forbidden} />`}
+    <p class="muted">${t("Select a namespace.")}</p>
     <div class="tiles namespaces">
       ${groups.map(
-        ([name, pods]) => html`<button key=${name} class="tile" onClick=${() => choose(name)}>
+        ([name, pods]) => html`<button key=${name} class="tile" onClick=${() => onSelect(name)}>
           <strong>${name}</strong>
-          <span class="quiet">${t("Pods")}: ${pods.length}</span>
-          ${badIn(pods) > 0 && html`<span class="state bad">${t("Broken")}: ${badIn(pods)}</span>`}
+          <span class="muted">${t("Pods")}: ${pods.length}</span>
+          ${failingIn(pods) > 0 && html`<span class="state bad">${t("Failing")}: ${failingIn(pods)}</span>`}
         </button>`,
       )}
     </div>
   </div>`;
 };
 
-export const MapPage = ({ namespace, choose }) =>
-  namespace ? html`<${OfNamespace} key=${namespace} namespace=${namespace} />` : html`<${Choice} choose=${choose} />`;
+export const MapPage = ({ namespace, onSelect }) =>
+  namespace ? html`<${NamespaceMap} key=${namespace} namespace=${namespace} />` : html`<${NamespacePicker} onSelect=${onSelect} />`;
 
-/** The part of the map around an object. */
-export const MapAround = ({ namespace, uid }) => {
+/** The part of the map that is connected to an object. */
+export const ObjectMap = ({ namespace, uid }) => {
   const { graph } = useGraph(namespace);
   if (!graph) {
     return html`<${Loading} />`;
   }
-  const islands = islandsOf(around(graph, uid));
-  return islands.length ? html`<${Drawing} islands=${islands} namespace=${namespace} uid=${uid} />` : html`<p class="quiet">${t("There are none.")}</p>`;
+  const components = componentsOf(subgraphAround(graph, uid));
+  return components.length ? html`<${GraphView} components=${components} namespace=${namespace} uid=${uid} />` : html`<p class="muted">${t("No resources found.")}</p>`;
 };

@@ -2,26 +2,26 @@ import { useEffect, useState } from "preact/hooks";
 
 import { json } from "./api.js";
 import { keyOf, kinds, pathOf } from "./kinds.js";
-import { amount } from "./quantity.js";
+import { parseQuantity } from "./quantity.js";
 
-const PERIOD = 15_000;
+const INTERVAL_MS = 15_000;
 
 const usageOf = item => {
   const parts = item.containers?.map(container => container.usage) ?? [item.usage];
-  const sum = resource => parts.reduce((total, usage) => total + amount(usage[resource]), 0);
+  const sum = resource => parts.reduce((total, usage) => total + parseQuantity(usage[resource]), 0);
   return { cpu: sum("cpu"), memory: sum("memory") };
 };
 
 /**
- * What "pods" or "nodes" use: cores and bytes by "namespace/name". Null while it is unknown, or
- * where the cluster does not measure it.
+ * Returns the CPU and memory usage of "pods" or "nodes", in cores and bytes by "namespace/name".
+ * Returns null until it has loaded, or if the cluster has no metrics API.
  */
 export const useMetrics = (plural, namespace) => {
-  const [usage, use] = useState(null);
+  const [usage, setUsage] = useState(null);
   const kind = kinds.use().get(`metrics.k8s.io/${plural}`);
   const path = kind && pathOf(kind, namespace);
   useEffect(() => {
-    use(null);
+    setUsage(null);
     if (!path) {
       return undefined;
     }
@@ -29,13 +29,13 @@ export const useMetrics = (plural, namespace) => {
     const read = async () => {
       try {
         const { items } = await json(path, { signal: abort.signal });
-        use(new Map(items.map(item => [keyOf(item), usageOf(item)])));
+        setUsage(new Map(items.map(item => [keyOf(item), usageOf(item)])));
       } catch {
-        // A list without these columns is better than none.
+        // Keeps the last values. Lists work without the usage columns.
       }
     };
     read();
-    const timer = setInterval(() => document.hidden || read(), PERIOD);
+    const timer = setInterval(() => document.hidden || read(), INTERVAL_MS);
     return () => {
       clearInterval(timer);
       abort.abort();

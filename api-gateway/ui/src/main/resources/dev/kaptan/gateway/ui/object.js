@@ -1,31 +1,30 @@
-// One object: what is wrong with it, its conditions, its events, what it owns, and more by tabs.
+// The page of one object: its problems, conditions, Events and owned objects, and further tabs.
 import { Actions } from "./actions.js";
-import { exactly } from "./api.js";
-import { columnsOf, toneOf } from "./columns.js";
-import { MAPPED } from "./graph.js";
-import { Grid } from "./grid.js";
-import { eventsOf, isCustom, kindNamed, kinds, listHref, objectHref, pathOf } from "./kinds.js";
+import { escapeFieldValue } from "./api.js";
+import { columnsOf, severityOf } from "./columns.js";
+import { conditionsOf, explain, timeOf } from "./diagnosis.js";
+import { GRAPH_KINDS } from "./graph.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
+import { FULL_OBJECTS, useList } from "./informer.js";
+import { eventsOf, findKind, isCustom, kinds, listHref, objectHref, pathOf } from "./kinds.js";
 import { titleOf } from "./list.js";
-import { useLive, WHOLE } from "./live.js";
 import { PodLog, WorkloadLog } from "./logs.js";
-import { MapAround } from "./map.js";
-import { html } from "./markup.js";
+import { ObjectMap } from "./map.js";
 import { useMetrics } from "./metrics.js";
+import { usePermissions } from "./permissions.js";
 import { Ports, portsOf } from "./ports.js";
-import { useRights } from "./rights.js";
 import { Shell } from "./shell.js";
-import { age, useClock } from "./time.js";
-import { conditionsOf, explain, timeOf } from "./trouble.js";
-import { t } from "./words.js";
+import { Table } from "./table.js";
+import { age, useRefresh } from "./time.js";
 import { Yaml } from "./yaml.js";
 
-
-/** Where to look for what an object owns. */
+/** The kinds to search for an object's dependents. */
 const OWNED = {
   "apps/deployments": ["apps/replicasets"],
   "batch/cronjobs": ["batch/jobs"],
 };
-const OWNED_BY_OTHERS = ["apps/deployments", "apps/statefulsets", "apps/daemonsets", "batch/jobs", "batch/cronjobs", "core/pods", "core/services", "core/configmaps", "core/secrets", "core/persistentvolumeclaims"];
+const OWNED_BY_CUSTOM_RESOURCES = ["apps/deployments", "apps/statefulsets", "apps/daemonsets", "batch/jobs", "batch/cronjobs", "core/pods", "core/services", "core/configmaps", "core/secrets", "core/persistentvolumeclaims"];
 
 const OPERATORS = {
   In: ({ key, values }) => `${key} in (${values.join(",")})`,
@@ -36,7 +35,7 @@ const OPERATORS = {
 
 const equals = labels => Object.entries(labels ?? {}).map(([key, value]) => `${key}=${value}`);
 
-/** The query for the Pods of a workload, Service or node; undefined where there is none. */
+/** Returns the query for the Pods of a workload, Service or node, or undefined if it has none. */
 const podsOf = (kind, { metadata, spec }) => {
   if (kind.id === "core/nodes") {
     return { fieldSelector: `spec.nodeName=${metadata.name}` };
@@ -46,7 +45,7 @@ const podsOf = (kind, { metadata, spec }) => {
     return undefined;
   }
   const { matchLabels, matchExpressions } = selector;
-  // Custom resources may select by other means.
+  // Custom resources may have other kinds of selectors.
   if (matchExpressions && !(Array.isArray(matchExpressions) && matchExpressions.every(each => OPERATORS[each?.operator]))) {
     return undefined;
   }
@@ -57,27 +56,27 @@ const podsOf = (kind, { metadata, spec }) => {
 
 const Section = ({ title, children }) => html`<section><h2>${title}</h2>${children}</section>`;
 
-const Objects = ({ title, kind, namespace, query, keep }) => {
-  const live = useLive(kind && pathOf(kind, namespace), query);
+const Objects = ({ title, kind, namespace, query, predicate }) => {
+  const list = useList(kind && pathOf(kind, namespace), query);
   const usage = useMetrics(kind?.id === "core/pods" ? "pods" : undefined, namespace);
-  const entries = keep ? live.entries.filter(keep) : live.entries;
+  const entries = predicate ? list.entries.filter(predicate) : list.entries;
   if (!entries.length) {
     return null;
   }
-  const columns = columnsOf(live.columns, { namespaces: !namespace, usage });
+  const columns = columnsOf(list.columns, { namespaces: !namespace, usage });
   return html`<${Section} title=${title ?? titleOf(kind)}>
-    <${Grid} columns=${columns} entries=${entries} hrefOf=${({ object: { metadata } }) => objectHref(kind, metadata.namespace, metadata.name)} />
+    <${Table} columns=${columns} entries=${entries} hrefOf=${({ object: { metadata } }) => objectHref(kind, metadata.namespace, metadata.name)} />
   <//>`;
 };
 
 const Owned = ({ kind, object }) => {
   const served = kinds.use();
   const { uid, namespace } = object.metadata;
-  const own = ({ object: { metadata } }) => metadata.ownerReferences?.some(owner => owner.uid === uid);
-  const ids = OWNED[kind.id] ?? (isCustom(kind) ? OWNED_BY_OTHERS : []);
+  const isOwned = ({ object: { metadata } }) => metadata.ownerReferences?.some(owner => owner.uid === uid);
+  const ids = OWNED[kind.id] ?? (isCustom(kind) ? OWNED_BY_CUSTOM_RESOURCES : []);
   const pods = podsOf(kind, object);
   return html`${pods && html`<${Objects} kind=${served.get("core/pods")} namespace=${namespace} query=${pods} />`}
-  ${ids.map(id => html`<${Objects} key=${id} kind=${served.get(id)} namespace=${namespace} keep=${own} />`)}`;
+  ${ids.map(id => html`<${Objects} key=${id} kind=${served.get(id)} namespace=${namespace} predicate=${isOwned} />`)}`;
 };
 
 const Conditions = ({ conditions }) => html`<${Section} title=${t("Conditions")}>
@@ -87,7 +86,7 @@ const Conditions = ({ conditions }) => html`<${Section} title=${t("Conditions")}
         ({ type, status, reason, message, lastTransitionTime }) => html`<tr key=${type}>
           <th scope="row">${type}</th>
           <td>${status}</td>
-          <td class="quiet">${age(lastTransitionTime)}</td>
+          <td class="muted">${age(lastTransitionTime)}</td>
           <td>${[reason, message].filter(Boolean).join(": ")}</td>
         </tr>`,
       )}
@@ -100,9 +99,9 @@ const Events = ({ events }) => html`<${Section} title=${t("Events")}>
     <tbody>
       ${events.map(
         event => html`<tr key=${event.metadata.uid}>
-          <td class="quiet"><time datetime=${timeOf(event)}>${age(timeOf(event))}</time></td>
+          <td class="muted"><time datetime=${timeOf(event)}>${age(timeOf(event))}</time></td>
           <th scope="row"><span class=${event.type === "Warning" ? "state wait" : ""}>${event.reason}</span></th>
-          <td>${event.message}${(event.series?.count ?? event.count) > 1 && html` <span class="quiet">×${event.series?.count ?? event.count}</span>`}</td>
+          <td>${event.message}${(event.series?.count ?? event.count) > 1 && html` <span class="muted">×${event.series?.count ?? event.count}</span>`}</td>
         </tr>`,
       )}
     </tbody>
@@ -120,9 +119,9 @@ const Containers = ({ kind, pod }) => {
         ${statuses.map(
           status => html`<tr key=${status.name}>
             <th scope="row">${status.name}</th>
-            <td><span class=${`state ${toneOf(stateOf(status))}`}>${stateOf(status)}</span></td>
-            <td class="quiet">${status.restartCount > 0 && t("restarted {0} times", status.restartCount)}</td>
-            <td><a href=${objectHref(kind, namespace, name, "logs", status.name)}>${t("Log")}</a></td>
+            <td><span class=${`state ${severityOf(stateOf(status))}`}>${stateOf(status)}</span></td>
+            <td class="muted">${status.restartCount > 0 && t("restarted {0} times", status.restartCount)}</td>
+            <td><a href=${objectHref(kind, namespace, name, "logs", status.name)}>${t("Logs")}</a></td>
             <td>${status.image}</td>
           </tr>`,
         )}
@@ -132,33 +131,33 @@ const Containers = ({ kind, pod }) => {
 };
 
 const Reference = ({ apiVersion, kind, name, namespace }) => {
-  const target = kindNamed(apiVersion, kind);
+  const target = findKind(apiVersion, kind);
   return target ? html`<a href=${objectHref(target, target.namespaced ? namespace : "", name)}>${kind} ${name}</a>` : `${kind} ${name}`;
 };
 
-const Facts = ({ object }) => {
+const Properties = ({ object }) => {
   const { metadata, spec, status } = object;
-  const fact = (title, value) => value && html`<div><dt>${title}</dt><dd>${value}</dd></div>`;
+  const property = (title, value) => value && html`<div><dt>${title}</dt><dd>${value}</dd></div>`;
   const owners = metadata.ownerReferences?.map(owner => html`<${Reference} ...${owner} namespace=${metadata.namespace} /> `);
-  return html`<dl class="facts">
-    ${fact(t("Age"), age(metadata.creationTimestamp))} ${fact(t("Owner"), owners)}
-    ${fact(t("Node"), typeof spec?.nodeName === "string" && html`<${Reference} apiVersion="v1" kind="Node" name=${spec.nodeName} />`)}
-    ${fact(t("Address"), typeof status?.podIP === "string" ? status.podIP : typeof spec?.clusterIP === "string" && spec.clusterIP)}
-    ${fact(t("Labels"), metadata.labels && equals(metadata.labels).map(label => html`<code>${label}</code> `))}
+  return html`<dl class="properties">
+    ${property(t("Age"), age(metadata.creationTimestamp))} ${property(t("Owner"), owners)}
+    ${property(t("Node"), typeof spec?.nodeName === "string" && html`<${Reference} apiVersion="v1" kind="Node" name=${spec.nodeName} />`)}
+    ${property(t("Address"), typeof status?.podIP === "string" ? status.podIP : typeof spec?.clusterIP === "string" && spec.clusterIP)}
+    ${property(t("Labels"), metadata.labels && equals(metadata.labels).map(label => html`<code>${label}</code> `))}
   </dl>`;
 };
 
 const Summary = ({ kind, object, events }) => {
-  const troubles = explain(kind, object, events);
+  const problems = explain(kind, object, events);
   const conditions = conditionsOf(object);
   const { namespace, name } = object.metadata;
-  return html`${troubles.map(
-      trouble => html`<p key=${trouble.reason} class=${`notice ${trouble.tone}`}>
-        <b>${trouble.reason}</b> ${trouble.text}${" "}
-        ${trouble.more && html`<a href=${objectHref(kind, namespace, name, ...trouble.more)}>${t("Log")}</a>`}
+  return html`${problems.map(
+      problem => html`<p key=${problem.reason} class=${`notice ${problem.severity}`}>
+        <b>${problem.reason}</b> ${problem.text}${" "}
+        ${problem.more && html`<a href=${objectHref(kind, namespace, name, ...problem.more)}>${t("Logs")}</a>`}
       </p>`,
     )}
-    <${Facts} object=${object} />
+    <${Properties} object=${object} />
     ${kind.id === "core/pods" && html`<${Containers} kind=${kind} pod=${object} />`}
     ${portsOf(kind, object).length > 0 && html`<${Section} title=${t("Ports")}><${Ports} kind=${kind} object=${object} /><//>`}
     <${Owned} kind=${kind} object=${object} />
@@ -167,22 +166,22 @@ const Summary = ({ kind, object, events }) => {
 };
 
 const useEvents = (kind, namespace, name) => {
-  const live = useLive(...eventsOf(kind, namespace, name), WHOLE);
-  return live.entries.map(({ object }) => object).sort((a, b) => timeOf(a).localeCompare(timeOf(b)));
+  const list = useList(...eventsOf(kind, namespace, name), FULL_OBJECTS);
+  return list.entries.map(({ object }) => object).sort((a, b) => timeOf(a).localeCompare(timeOf(b)));
 };
 
-const Whole = ({ kind, object, events, tab, more }) => {
+const ObjectTabs = ({ kind, object, events, tab, more }) => {
   const { namespace, name, resourceVersion } = object.metadata;
   const path = pathOf(kind, namespace, name);
-  const [mayEdit, mayRun] = useRights(kind, object.metadata, [{ verb: "update" }, { verb: "create", subresource: "exec" }]);
+  const [canEdit, canExec] = usePermissions(kind, object.metadata, [{ verb: "update" }, { verb: "create", subresource: "exec" }]);
   const isPod = kind.id === "core/pods";
   const pods = kind.id === "core/nodes" ? undefined : podsOf(kind, object);
-  const isMapped = kind.namespaced && (MAPPED.includes(kind.id) || isCustom(kind));
-  const tabs = { "": t("Summary"), ...(isMapped && { map: t("Map") }), yaml: "YAML", ...((isPod || pods) && { logs: t("Log") }), ...(isPod && mayRun && { shell: t("Shell") }) };
+  const isMapped = kind.namespaced && (GRAPH_KINDS.includes(kind.id) || isCustom(kind));
+  const tabs = { "": t("Summary"), ...(isMapped && { map: t("Map") }), yaml: "YAML", ...((isPod || pods) && { logs: t("Logs") }), ...(isPod && canExec && { shell: t("Shell") }) };
   const body = {
     "": () => html`<${Summary} kind=${kind} object=${object} events=${events} />`,
-    map: () => html`<${MapAround} namespace=${namespace} uid=${object.metadata.uid} />`,
-    yaml: () => html`<${Yaml} path=${path} version=${resourceVersion} mayEdit=${mayEdit} />`,
+    map: () => html`<${ObjectMap} namespace=${namespace} uid=${object.metadata.uid} />`,
+    yaml: () => html`<${Yaml} path=${path} version=${resourceVersion} canEdit=${canEdit} />`,
     logs: () =>
       isPod
         ? html`<${PodLog} key=${more.join()} pod=${object} path=${path} container=${more[0]} previous=${more[1] === "previous"} />`
@@ -196,20 +195,20 @@ const Whole = ({ kind, object, events, tab, more }) => {
 };
 
 export const ObjectPage = ({ kind, namespace, name, tab = "", more }) => {
-  useClock();
-  const live = useLive(pathOf(kind, namespace), { fieldSelector: `metadata.name=${exactly(name)}` }, WHOLE);
+  useRefresh();
+  const list = useList(pathOf(kind, namespace), { fieldSelector: `metadata.name=${escapeFieldValue(name)}` }, FULL_OBJECTS);
   const events = useEvents(kind, namespace, name);
-  const object = live.entries[0]?.object;
+  const object = list.entries[0]?.object;
   const missing = {
-    loading: () => html`<p class="quiet" aria-busy="true">${t("Loading…")}</p>`,
-    refused: () => html`<p class="notice bad" role="alert">${live.failure.message}</p>`,
-    ready: () => html`<p class="notice">${t("{0} {1} is not there, or no longer.", kind.name, name)}</p>`,
+    loading: () => html`<p class="muted" aria-busy="true">${t("Loading…")}</p>`,
+    rejected: () => html`<p class="notice bad" role="alert">${list.error.message}</p>`,
+    ready: () => html`<p class="notice">${t("{0} {1} was not found.", kind.name, name)}</p>`,
   };
   return html`<div class="page object">
-    <p class="quiet"><a href=${listHref(kind)}>${titleOf(kind)}</a>${namespace && ` · ${namespace}`}</p>
+    <p class="muted"><a href=${listHref(kind)}>${titleOf(kind)}</a>${namespace && ` · ${namespace}`}</p>
     <h1>${name}</h1>
     ${object
-      ? html`<${Whole} kind=${kind} object=${object} events=${events} tab=${tab} more=${more} />`
-      : (missing[live.state] ?? missing.loading)()}
+      ? html`<${ObjectTabs} kind=${kind} object=${object} events=${events} tab=${tab} more=${more} />`
+      : (missing[list.state] ?? missing.loading)()}
   </div>`;
 };

@@ -3,16 +3,16 @@ const FACTORS = {
   Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50, Ei: 2 ** 60,
 };
 
-/** The number that a quantity such as "250m" or "64Mi" means. */
-export const amount = quantity => {
+/** Parses a quantity such as "250m" or "64Mi". */
+export const parseQuantity = quantity => {
   const [, number, suffix] = /^([-+.\de]*?\d\.?)([a-zA-Z]*)$/.exec(String(quantity ?? 0)) ?? [];
   return Number(number ?? 0) * (FACTORS[suffix ?? ""] ?? 1);
 };
 
-/** Cores as kubectl writes them: thousandths below ten cores. */
-export const cores = value => (value < 10 ? `${Math.round(value * 1000)}m` : value.toFixed(1));
+/** Formats cores like kubectl: in millicores below ten cores. */
+export const formatCores = value => (value < 10 ? `${Math.round(value * 1000)}m` : value.toFixed(1));
 
-export const bytes = value => {
+export const formatBytes = value => {
   const units = ["", "Ki", "Mi", "Gi", "Ti", "Pi"];
   let unit = 0;
   while (value >= 1024 && unit < units.length - 1) {

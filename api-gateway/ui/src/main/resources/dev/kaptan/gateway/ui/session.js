@@ -1,20 +1,20 @@
-import { cell } from "./cell.js";
+import { createStore } from "./store.js";
 
 const KEY = "kaptan.token";
 
 /**
- * Who uses the page. `state` is "starting", "out" or "in"; `waits` tells that the server does not answer,
- * `reason` says why somebody is out, `user` is who is in.
+ * The sign-in state: `state` is "starting", "out" or "in". `retrying` means that the server is unreachable,
+ * `reason` says why the user was signed out, and `user` is the signed-in user.
  */
-export const session = cell({ state: "starting" });
+export const session = createStore({ state: "starting" });
 
-/** Kept in the tab's own storage: it survives a reload, but not the tab, and is in no cookie. */
+/** Kept in sessionStorage, which survives a reload but not the tab. Swagger UI reads it too. It is never a cookie. */
 export const token = {
   get: () => sessionStorage.getItem(KEY),
   set: value => (value ? sessionStorage.setItem(KEY, value) : sessionStorage.removeItem(KEY)),
 };
 
-export const leave = reason => {
+export const endSession = reason => {
   token.set(null);
   session.set({ state: "out", reason });
 };

@@ -1,56 +1,56 @@
-// A shell in a container, in a terminal, over the exec subresource.
+// An interactive shell in a container, over the exec subresource.
 import { useEffect, useRef, useState } from "preact/hooks";
 
 import { request } from "./api.js";
-import { containersOf, usualContainer } from "./logs.js";
-import { html } from "./markup.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
+import { containersOf, defaultContainer } from "./logs.js";
 import { token } from "./session.js";
 import { loadTerminal, openTerminal } from "./terminal.js";
-import { t } from "./words.js";
 
 const STDIN = 0;
 const STATUS = 3;
-const SIZE = 4;
+const RESIZE = 4;
 
-/** What the page deals with beside everything else. The server lets programs wait that write faster. */
-const PACE = 2_000_000;
+/** Browsers apply no backpressure to WebSockets, so the server limits the output rate. */
+const MAX_BYTES_PER_SECOND = 2_000_000;
 
-/** Bytes that may wait to be sent before answers to the program are dropped: it could ask without reading. */
-const MOST_ANSWERS = 4096;
+/** Replies to terminal queries are dropped above this backlog, because the program may never read them. */
+const MAX_BUFFERED_REPLY_BYTES = 4096;
 
 /** The terminal's replies to queries for its identity, status and cursor position. */
 const REPLY = /^\x1b\[[?>]?[\d;]*[cnR]$/;
 
-/** Bytes of a message: what is pasted may be long. */
-const MOST_SENT = 16_384;
+/** Long pastes are split into messages of this size. */
+const MAX_MESSAGE_BYTES = 16_384;
 
 const COMMAND = ["sh", "-c", "TERM=xterm-256color; export TERM; command -v bash >/dev/null && exec bash; exec sh"];
 
-/** Browsers can send no headers with a WebSocket: the token is a subprotocol, which the server never answers. */
+/** Browsers cannot set WebSocket headers, so the token is sent as a subprotocol, which the server never echoes. */
 const protocols = () => {
-  const secret = token.get();
-  const bearer = secret && `base64url.bearer.authorization.k8s.io.${btoa(secret).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "")}`;
+  const bearerToken = token.get();
+  const bearer = bearerToken && `base64url.bearer.authorization.k8s.io.${btoa(bearerToken).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "")}`;
   return ["v5.channel.k8s.io", ...(bearer ? [bearer] : [])];
 };
 
 const urlOf = (path, container) => {
-  const options = { container, stdin: true, stdout: true, tty: true, hangUp: true, bytesPerSecond: PACE };
+  const options = { container, stdin: true, stdout: true, tty: true, hangUp: true, bytesPerSecond: MAX_BYTES_PER_SECOND };
   const query = new URLSearchParams([...Object.entries(options), ...COMMAND.map(word => ["command", word])]);
   return new URL(`${path}/exec?${query}`, location.href);
 };
 
-/** Browsers keep for themselves why a WebSocket was refused; a plain request is refused for the same reason. */
-const whyRefused = async url => {
+/** Browsers hide why a WebSocket was rejected. A plain request fails for the same reason. */
+const rejectionReason = async url => {
   try {
     await request(url);
-  } catch (failure) {
-    return failure.code === 400 && failure.message.includes("Upgrade") ? "" : failure.message;
+  } catch (error) {
+    return error.code === 400 && error.message.includes("Upgrade") ? "" : error.message;
   }
   return "";
 };
 
-/** Channels are told by the first byte of a message. */
-const connect = (path, container, terminal, say) => {
+/** Connects the terminal and returns a function that disconnects it. A message's first byte is its channel. */
+const connect = (path, container, terminal, setMessage) => {
   const url = urlOf(path, container);
   const address = new URL(url);
   address.protocol = url.protocol.replace("http", "ws");
@@ -60,13 +60,13 @@ const connect = (path, container, terminal, say) => {
   let reason = "";
   const send = (channel, text) => {
     const bytes = encoder.encode(text);
-    for (let at = 0; at < bytes.length && socket.readyState === WebSocket.OPEN; at += MOST_SENT) {
-      socket.send(new Uint8Array([channel, ...bytes.subarray(at, at + MOST_SENT)]));
+    for (let offset = 0; offset < bytes.length && socket.readyState === WebSocket.OPEN; offset += MAX_MESSAGE_BYTES) {
+      socket.send(new Uint8Array([channel, ...bytes.subarray(offset, offset + MAX_MESSAGE_BYTES)]));
     }
   };
-  const resize = () => send(SIZE, JSON.stringify({ Width: terminal.cols, Height: terminal.rows }));
+  const resize = () => send(RESIZE, JSON.stringify({ Width: terminal.cols, Height: terminal.rows }));
   terminal.onResize(resize);
-  terminal.onData(text => (socket.bufferedAmount < MOST_ANSWERS || !REPLY.test(text)) && send(STDIN, text));
+  terminal.onData(text => (socket.bufferedAmount < MAX_BUFFERED_REPLY_BYTES || !REPLY.test(text)) && send(STDIN, text));
   socket.binaryType = "arraybuffer";
   socket.onopen = () => {
     opened = true;
@@ -82,7 +82,7 @@ const connect = (path, container, terminal, say) => {
       terminal.write(bytes);
     }
   };
-  socket.onclose = async () => say([t("The shell has ended."), opened ? reason : await whyRefused(url)].filter(Boolean).join(" "));
+  socket.onclose = async () => setMessage([t("The shell has exited."), opened ? reason : await rejectionReason(url)].filter(Boolean).join(" "));
   return () => {
     socket.onclose = null;
     socket.onmessage = null;
@@ -90,51 +90,51 @@ const connect = (path, container, terminal, say) => {
   };
 };
 
-/** Ctrl-W deletes a word in a shell, but closes the tab of a browser. */
-const warn = event => event.preventDefault();
+/** Ctrl-W deletes a word in a shell, but closes the browser tab. */
+const confirmUnload = event => event.preventDefault();
 
-const Session = ({ path, container, left }) => {
-  const [ended, say] = useState("");
+const Session = ({ path, container, onEscape }) => {
+  const [message, setMessage] = useState("");
   const box = useRef();
   const [loaded, setLoaded] = useState(false);
   useEffect(() => {
-    loadTerminal().then(() => setLoaded(true), failure => say(failure.message));
+    loadTerminal().then(() => setLoaded(true), error => setMessage(error.message));
   }, []);
   useEffect(() => {
     if (!loaded) {
       return undefined;
     }
-    const terminal = openTerminal(box.current, { label: t("Terminal of {0}. Ctrl-Enter leaves it.", container), onEscape: left });
+    const terminal = openTerminal(box.current, { label: t("Terminal of {0}. Ctrl-Enter leaves it.", container), onEscape });
     if (!document.activeElement?.matches("select")) {
       terminal.focus();
     }
     const disconnect = connect(path, container, terminal, text => {
-      removeEventListener("beforeunload", warn);
-      say(text);
+      removeEventListener("beforeunload", confirmUnload);
+      setMessage(text);
     });
-    addEventListener("beforeunload", warn);
+    addEventListener("beforeunload", confirmUnload);
     return () => {
-      removeEventListener("beforeunload", warn);
+      removeEventListener("beforeunload", confirmUnload);
       disconnect();
       terminal.dispose();
     };
   }, [loaded]);
-  return html`${ended && html`<p class="notice" role="status">${ended}</p>`}
+  return html`${message && html`<p class="notice" role="status">${message}</p>`}
     <div class="terminal" ref=${box}></div>`;
 };
 
 export const Shell = ({ pod, path }) => {
-  const [container, choose] = useState(usualContainer(pod));
-  const [count, restart] = useState(0);
-  const again = useRef();
+  const [container, setContainer] = useState(defaultContainer(pod));
+  const [generation, setGeneration] = useState(0);
+  const restartButton = useRef();
   return html`<div class="logs shell">
     <div class="bar">
-      <select aria-label=${t("Container")} value=${container} onChange=${event => choose(event.target.value)}>
+      <select aria-label=${t("Container")} value=${container} onChange=${event => setContainer(event.target.value)}>
         ${containersOf(pod).map(name => html`<option value=${name}>${name}</option>`)}
       </select>
-      <button ref=${again} onClick=${() => restart(count + 1)}>${t("Start again")}</button>
-      <span class="quiet">${t("Ctrl-Enter leaves the terminal. Ctrl-C copies what is selected.")}</span>
+      <button ref=${restartButton} onClick=${() => setGeneration(generation + 1)}>${t("Restart shell")}</button>
+      <span class="muted">${t("Ctrl-Enter leaves the terminal. Ctrl-C copies the selection.")}</span>
     </div>
-    <${Session} key=${`${container}/${count}`} path=${path} container=${container} left=${() => again.current.focus()} />
+    <${Session} key=${`${container}/${generation}`} path=${path} container=${container} onEscape=${() => restartButton.current.focus()} />
   </div>`;
 };

@@ -1,78 +1,78 @@
 import { useState } from "preact/hooks";
 
-import { ApiError, isRefusal, json } from "./api.js";
+import { ApiError, isRejection, json } from "./api.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
 import { discover } from "./kinds.js";
-import { html } from "./markup.js";
-import { leave, session, token } from "./session.js";
-import { t } from "./words.js";
+import { endSession, session, token } from "./session.js";
 
 const whoAmI = async () => {
   const review = { apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" };
-  const answer = await json("/apis/authentication.k8s.io/v1/selfsubjectreviews", { method: "POST", body: review });
-  return answer.status.userInfo;
+  const response = await json("/apis/authentication.k8s.io/v1/selfsubjectreviews", { method: "POST", body: review });
+  return response.status.userInfo;
 };
 
-const AGAIN = 1000;
+const RETRY_DELAY_MS = 1000;
 
 /**
- * Signs in with a token, or without one where the connection says who its user is. A server that does not answer
- * is asked again: it has said nothing about the token.
+ * Signs in with a token, or with the connection's client certificate. Retries if the server is unreachable,
+ * because that says nothing about the token.
  */
-const signIn = async secret => {
-  token.set(secret);
+const signIn = async bearerToken => {
+  token.set(bearerToken);
   try {
-    // The first screen needs both; later looks make up for a failure of the second.
+    // The overview needs both. A failed discovery is retried later.
     const [user] = await Promise.all([whoAmI(), discover().catch(() => {})]);
     session.set({ state: "in", user });
-  } catch (failure) {
-    if (isRefusal(failure)) {
-      leave(token.get() ? "unknown" : undefined);
+  } catch (error) {
+    if (isRejection(error)) {
+      endSession(token.get() ? "unknown" : undefined);
       return;
     }
-    session.set({ state: "starting", waits: true });
-    // Another link may have been opened meanwhile.
-    setTimeout(() => session.get().waits && token.get() === secret && signIn(secret), Math.max(AGAIN, failure.wait ?? 0));
+    session.set({ state: "starting", retrying: true });
+    // The user may have opened another sign-in link meanwhile.
+    setTimeout(() => session.get().retrying && token.get() === bearerToken && signIn(bearerToken), Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0));
   }
 };
 
 const CODE = /^#code=([\w-]+)$/;
 
-/** Whether the address is a link that signs its reader in. */
-export const isInvited = () => CODE.test(location.hash);
+/** Whether the URL is a sign-in link. */
+export const hasLoginCode = () => CODE.test(location.hash);
 
-/** A code works once and stands behind the #, which browsers send nowhere. */
+/** The code works once, and is in the URL fragment, which browsers never send. */
 const redeemCode = async () => {
   const [, code] = CODE.exec(location.hash);
   history.replaceState(null, "", "#/");
-  leave();
+  endSession();
   try {
-    token.set((await json("session", { method: "POST", secret: code })).token);
+    token.set((await json("session", { method: "POST", bearerToken: code })).token);
     return true;
-  } catch (failure) {
-    leave(failure instanceof ApiError ? "used" : "unreachable");
+  } catch (error) {
+    endSession(error instanceof ApiError ? "used" : "unreachable");
     return false;
   }
 };
 
-export const begin = async () => {
-  if (!isInvited() || (await redeemCode())) {
+export const startSession = async () => {
+  if (!hasLoginCode() || (await redeemCode())) {
     await signIn(token.get());
   }
 };
 
 export const signOut = async () => {
-  const secret = token.get();
-  leave();
-  if (secret) {
-    await json("session", { method: "DELETE", secret }).catch(() => {});
+  const bearerToken = token.get();
+  endSession();
+  if (bearerToken) {
+    await json("session", { method: "DELETE", bearerToken }).catch(() => {});
   }
 };
 
 const reasons = {
-  expired: () => t("Your sign-in has expired."),
-  unknown: () => t("The server does not know this token, or it has expired."),
-  used: () => t("This link has been used already, or it is too old. ./kaptan ui prints a new one."),
-  unreachable: () => t("The server does not answer."),
+  expired: () => t("Your session has expired."),
+  unknown: () => t("The token is invalid or has expired."),
+  used: () => t("This link has already been used or has expired. kaptan ui prints a new one."),
+  unreachable: () => t("Cannot reach the server."),
 };
 
 const COMMANDS = `kubectl create serviceaccount me
@@ -80,11 +80,11 @@ kubectl create clusterrolebinding me --clusterrole=view --serviceaccount=default
 kubectl create token me`;
 
 export const SignIn = ({ reason }) => {
-  const [typed, type] = useState("");
+  const [input, setInput] = useState("");
   const submit = event => {
     event.preventDefault();
-    type("");
-    signIn(typed.trim());
+    setInput("");
+    signIn(input.trim());
   };
   return html`<main class="sign-in">
     <img src="icon.svg" alt="" width="56" height="56" />
@@ -92,10 +92,10 @@ export const SignIn = ({ reason }) => {
     ${reasons[reason] && html`<p class="notice bad" role="alert">${reasons[reason]()}</p>`}
     <form onSubmit=${submit}>
       <label for="token">${t("Token")}</label>
-      <input id="token" type="password" autocomplete="off" required autofocus value=${typed} onInput=${event => type(event.target.value)} />
+      <input id="token" type="password" autocomplete="off" required autofocus value=${input} onInput=${event => setInput(event.target.value)} />
       <button class="main">${t("Sign in")}</button>
     </form>
-    <p class="quiet">${t("./kaptan ui prints a link that signs you in. On any other cluster, kubectl makes a token:")}</p>
-    <pre class="quiet">${COMMANDS}</pre>
+    <p class="muted">${t("kaptan ui prints a sign-in link. You can also create a token with kubectl:")}</p>
+    <pre class="muted">${COMMANDS}</pre>
   </main>`;
 };

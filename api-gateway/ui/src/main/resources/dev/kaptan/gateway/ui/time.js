@@ -5,56 +5,56 @@ const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 const YEAR = 365 * DAY;
 
-const both = (seconds, unit, name, smaller, smallerName) => {
+const twoUnits = (seconds, unit, name, smaller, smallerName) => {
   const rest = Math.floor((seconds % unit) / smaller);
   return `${Math.floor(seconds / unit)}${name}${rest ? `${rest}${smallerName}` : ""}`;
 };
 
-/** A span of time as kubectl writes it. */
-export const span = milliseconds => {
+/** Formats a duration like kubectl. */
+export const formatDuration = milliseconds => {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000));
   if (seconds < 2 * MINUTE) {
     return `${seconds}s`;
   }
   if (seconds < 10 * MINUTE) {
-    return both(seconds, MINUTE, "m", 1, "s");
+    return twoUnits(seconds, MINUTE, "m", 1, "s");
   }
   if (seconds < 3 * HOUR) {
     return `${Math.floor(seconds / MINUTE)}m`;
   }
   if (seconds < 8 * HOUR) {
-    return both(seconds, HOUR, "h", MINUTE, "m");
+    return twoUnits(seconds, HOUR, "h", MINUTE, "m");
   }
   if (seconds < 2 * DAY) {
     return `${Math.floor(seconds / HOUR)}h`;
   }
   if (seconds < 8 * DAY) {
-    return both(seconds, DAY, "d", HOUR, "h");
+    return twoUnits(seconds, DAY, "d", HOUR, "h");
   }
-  return seconds < 2 * YEAR ? `${Math.floor(seconds / DAY)}d` : both(seconds, YEAR, "y", DAY, "d");
+  return seconds < 2 * YEAR ? `${Math.floor(seconds / DAY)}d` : twoUnits(seconds, YEAR, "y", DAY, "d");
 };
 
-export const age = timestamp => (timestamp ? span(Date.now() - Date.parse(timestamp)) : "");
+export const age = timestamp => (timestamp ? formatDuration(Date.now() - Date.parse(timestamp)) : "");
 
-/** Draws a component again from time to time, so that ages stay true. */
-export const useClock = (milliseconds = 10_000) => {
-  const [, draw] = useState(0);
+/** Renders a component periodically, so that ages stay current. */
+export const useRefresh = (milliseconds = 10_000) => {
+  const [, rerender] = useState(0);
   useEffect(() => {
-    const timer = setInterval(() => draw(count => count + 1), milliseconds);
+    const timer = setInterval(() => rerender(count => count + 1), milliseconds);
     return () => clearInterval(timer);
   }, [milliseconds]);
 };
 
-/** Waits, but no longer than until the browser is online again or the signal aborts. */
-export const pause = (milliseconds, signal) =>
-  new Promise(done => {
-    const end = () => {
+/** Sleeps, but wakes early when the browser comes online or the signal aborts. */
+export const sleep = (milliseconds, signal) =>
+  new Promise(resolve => {
+    const wake = () => {
       clearTimeout(timer);
-      removeEventListener("online", end);
-      signal.removeEventListener("abort", end);
-      done();
+      removeEventListener("online", wake);
+      signal.removeEventListener("abort", wake);
+      resolve();
     };
-    const timer = setTimeout(end, milliseconds);
-    addEventListener("online", end);
-    signal.addEventListener("abort", end);
+    const timer = setTimeout(wake, milliseconds);
+    addEventListener("online", wake);
+    signal.addEventListener("abort", wake);
   });

@@ -1,19 +1,19 @@
-// An object as YAML, and its change: edited, tried by the server, compared, then applied.
+// Shows an object as YAML. An edit is dry-run on the server and shown as a diff before it is applied.
 import { useEffect, useState } from "preact/hooks";
 
 import { request, withQuery, yaml } from "./api.js";
 import { changes } from "./diff.js";
-import { html } from "./markup.js";
-import { t } from "./words.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
 
-const MOST_COLOURED = 3000;
+const MAX_HIGHLIGHTED_LINES = 3000;
 
-/** Records of who owns which field are for the server. */
+/** Like kubectl, hides managedFields. */
 const withoutManagedFields = text => text.replace(/^ {2}managedFields:\n(?: {2}(?:-| ).*\n)*/m, "");
 
-const Coloured = ({ text }) => {
+const Highlighted = ({ text }) => {
   const all = text.split("\n");
-  if (all.length > MOST_COLOURED) {
+  if (all.length > MAX_HIGHLIGHTED_LINES) {
     return text;
   }
   return all.map(line => {
@@ -23,68 +23,68 @@ const Coloured = ({ text }) => {
 };
 
 const Changes = ({ lines }) => html`<pre class="code diff">${lines.map(
-  line => (line ? html`<span class=${{ "+": "added", "-": "removed" }[line.sign] ?? ""}>${line.sign} ${line.text}${"\n"}</span>` : html`<span class="quiet">⋯${"\n"}</span>`),
+  line => (line ? html`<span class=${{ "+": "added", "-": "removed" }[line.sign] ?? ""}>${line.sign} ${line.text}${"\n"}</span>` : html`<span class="muted">⋯${"\n"}</span>`),
 )}</pre>`;
 
-/** `version` tells when to read the object again; nobody's text is taken away while it is edited. */
-export const Yaml = ({ path, version, mayEdit }) => {
+/** Reloads the object when `version` changes, but never replaces a draft. */
+export const Yaml = ({ path, version, canEdit }) => {
   const [text, setText] = useState("");
   const [draft, setDraft] = useState(null);
-  const [compared, compare] = useState(null);
-  const [failure, fail] = useState(null);
+  const [diff, setDiff] = useState(null);
+  const [error, setError] = useState(null);
   useEffect(() => {
     const abort = new AbortController();
     yaml(path, { signal: abort.signal }).then(
       read => setText(withoutManagedFields(read)),
-      failed => abort.signal.aborted || fail(failed.message),
+      caught => abort.signal.aborted || setError(caught.message),
     );
     return () => abort.abort();
   }, [path, version]);
 
-  const put = (query, ask) => ask(withQuery(path, { fieldValidation: "Strict", ...query }), { method: "PUT", body: draft, type: "application/yaml" });
+  const put = (query, send) => send(withQuery(path, { fieldValidation: "Strict", ...query }), { method: "PUT", body: draft, type: "application/yaml" });
   const attempt = async step => {
-    fail(null);
+    setError(null);
     try {
       await step();
-    } catch (failed) {
-      fail(failed.message);
+    } catch (caught) {
+      setError(caught.message);
     }
   };
   const preview = () =>
-    attempt(async () => compare(changes(text, withoutManagedFields(await put({ dryRun: "All" }, yaml)))));
+    attempt(async () => setDiff(changes(text, withoutManagedFields(await put({ dryRun: "All" }, yaml)))));
   const apply = () =>
     attempt(async () => {
       await put({}, request);
       setDraft(null);
-      compare(null);
+      setDiff(null);
     });
-  const leave = () => {
+  const cancel = () => {
     setDraft(null);
-    compare(null);
-    fail(null);
+    setDiff(null);
+    setError(null);
   };
 
   const buttons = () => {
     if (draft === null) {
-      return mayEdit && html`<button onClick=${() => setDraft(text)}>${t("Edit")}</button>`;
+      return canEdit && html`<button onClick=${() => setDraft(text)}>${t("Edit")}</button>`;
     }
-    return html`${compared
-        ? html`<button class="main" disabled=${!compared.length} onClick=${apply}>${t("Apply")}</button>
-            <button onClick=${() => compare(null)}>${t("Go on editing")}</button>`
+    return html`${diff
+        ? html`<button class="main" disabled=${!diff.length} onClick=${apply}>${t("Apply")}</button>
+            <button onClick=${() => setDiff(null)}>${t("Continue editing")}</button>`
         : html`<button class="main" onClick=${preview}>${t("Show changes")}</button>`}
-      <button onClick=${leave}>${t("Cancel")}</button>`;
+      <button onClick=${cancel}>${t("Cancel")}</button>`;
   };
   const body = () => {
     if (draft === null) {
-      return html`<pre class="code"><${Coloured} text=${text} /></pre>`;
+      return html`<pre class="code"><${Highlighted} text=${text} /></pre>`;
     }
-    if (!compared) {
+    if (!diff) {
       return html`<textarea class="code" spellcheck="false" aria-label="YAML" value=${draft} onInput=${event => setDraft(event.target.value)}></textarea>`;
     }
-    return compared.length ? html`<${Changes} lines=${compared} />` : html`<p class="quiet">${t("The server would change nothing.")}</p>`;
+    return diff.length ? html`<${Changes} lines=${diff} />` : html`<p class="muted">${t("No changes.")}</p>`;
   };
   return html`<div class="yaml">
     <div class="bar">${buttons()}</div>
-    ${failure && html`<p class="notice bad" role="alert">${failure}</p>`} ${body()}
+    ${error && html`<p class="notice bad" role="alert">${error}</p>`} ${body()}
   </div>`;
 };

@@ -1,40 +1,40 @@
 import { useState } from "preact/hooks";
 
 import { Dialog } from "./dialog.js";
-import { html } from "./markup.js";
-import { t } from "./words.js";
+import { html } from "./html.js";
+import { t } from "./i18n.js";
 
 /**
- * Asks before something is done: `title`, `text`, `danger`, and `run`. An `input` has the attributes of a
- * field whose value is handed to `run`, with a function that says how far it is and a signal that aborts when
- * the user leaves. `choices` are texts, of which `run` gets the place of the chosen one. What `run` throws is shown.
+ * Confirms an action that has a `title`, a `text`, `danger` and `run`. `input` holds the attributes of an input field,
+ * and `choices` the options of a select. `run` receives the input's value or the option's index, a progress callback,
+ * and a signal that aborts on cancel. Its errors are shown in the dialog.
  */
-export const Question = ({ action, close }) => {
+export const ConfirmDialog = ({ action, close }) => {
   const { title, text, danger, input, choices, run } = action;
   const [value, setValue] = useState(input?.value ?? 0);
-  const [said, say] = useState("");
-  const [failure, fail] = useState(null);
+  const [progress, setProgress] = useState("");
+  const [error, setError] = useState(null);
   const [busy, setBusy] = useState(false);
   const [abort] = useState(() => new AbortController());
-  const leave = () => {
+  const cancel = () => {
     abort.abort();
     close();
   };
   const submit = async event => {
     event.preventDefault();
     setBusy(true);
-    fail(null);
+    setError(null);
     try {
-      await run(value, say, abort.signal);
+      await run(value, setProgress, abort.signal);
       if (!abort.signal.aborted) {
         close();
       }
-    } catch (failed) {
-      fail(failed.message);
+    } catch (caught) {
+      setError(caught.message);
       setBusy(false);
     }
   };
-  return html`<${Dialog} title=${title} close=${leave}>
+  return html`<${Dialog} title=${title} close=${cancel}>
     <form onSubmit=${submit}>
       <p>${text}</p>
       ${input && html`<input required autofocus autocomplete="off" aria-label=${text} ...${input} value=${value} onInput=${event => setValue(event.target.value)} />`}
@@ -42,10 +42,10 @@ export const Question = ({ action, close }) => {
       html`<select autofocus aria-label=${text} value=${value} onChange=${event => setValue(event.target.value)}>
         ${choices.map((choice, index) => html`<option value=${index}>${choice}</option>`)}
       </select>`}
-      ${said && html`<p class="quiet" role="status">${said}</p>`} ${failure && html`<p class="notice bad lines" role="alert">${failure}</p>`}
+      ${progress && html`<p class="muted" role="status">${progress}</p>`} ${error && html`<p class="notice bad lines" role="alert">${error}</p>`}
       <div class="bar">
         <button class=${danger ? "danger" : "main"} disabled=${busy}>${title}</button>
-        <button type="button" autofocus=${danger} onClick=${leave}>${t("Cancel")}</button>
+        <button type="button" autofocus=${danger} onClick=${cancel}>${t("Cancel")}</button>
       </div>
     </form>
   <//>`;
