@@ -31,7 +31,7 @@
     ["scrolling", "1\r\n2\r\n3\r\n4\r\n5", ["2", "3", "4", "5"], [1, 3]],
     ["wide characters take two columns", "a漢字b😀\x1b[1;3Hx", ["a x字b😀", "", "", ""], [3, 0]],
     ["a wide character does not fit into the last column", "1234567890123456789漢", ["1234567890123456789", "漢", "", ""], [2, 1]],
-    ["a name from Object.prototype", "a\x1b__proto__\x07b", ["ab", "", "", ""], [2, 0]],
+    ["application commands are ignored", "a\x1b__proto__\x1b\\b", ["ab", "", "", ""], [2, 0]],
     ["combining marks", "e\u0301x", ["e\u0301x", "", "", ""], [2, 0]],
     ["bidirectional controls take no column", "a\u202eb\u2066c", ["a\u202eb\u2066c", "", "", ""], [3, 0]],
     ["scroll regions", "1\r\n2\r\n3\r\n4\x1b[2;3r\x1b[3;1H\nx\x1b[r", ["1", "3", "x", "4"], [0, 0]],
@@ -60,7 +60,7 @@
   check("a cursor saved below a smaller window", rows(), ["", "", "x"]);
 
   await restart("ab\x1b[c\x1b[>c\x1b[5n\x1b[6n\x1b]0;title\x07\x1b[21t\x1b]52;c;?\x07\x1bP$qecho\x1b\\");
-  check("replies never repeat the program's text", sent, ["\x1b[?1;2c", "\x1b[>0;276;0c", "\x1b[0n", "\x1b[1;3R"]);
+  check("replies never repeat the program's text", sent, ["\x1b[?1;2c", "\x1b[>0;276;0c", "\x1b[0n", "\x1b[1;3R", "\x1bP0$r\x1b\\"]);
 
   await restart("a\x1b[1;31mb\x1b[0;7mc\x1b[0;38;5;196;48;2;1;2;3md\x1b[38:2::0:0:255;49me\x1b[0;8mf");
   const attributes = cell => [cell.getFgColor(), cell.getBgColor(), ...["isBold", "isInverse", "isInvisible"].filter(flag => cell[flag]())];

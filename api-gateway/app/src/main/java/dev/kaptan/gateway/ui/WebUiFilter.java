@@ -33,7 +33,7 @@ public final class WebUiFilter implements Filter {
     static final String SESSION_PATH = PATH + "/session";
 
     private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/ui/";
-    private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(?:js|css|svg)");
+    private static final Pattern FILE = Pattern.compile("[a-z0-9-]+\\.(?:js|css|svg)");
     private static final Pattern BEARER = Pattern.compile("Bearer ([\\w-]{1,100})");
 
     private final WebUiSessions sessions;

@@ -18,8 +18,8 @@ const MAX_BYTES_PER_SECOND = 2_000_000;
 /** Replies to terminal queries are dropped above this backlog, because the program may never read them. */
 const MAX_BUFFERED_REPLY_BYTES = 4096;
 
-/** The terminal's replies to queries for its identity, status and cursor position. */
-const REPLY = /^\x1b\[[?>]?[\d;]*[cnR]$/;
+/** The terminal's replies to queries for its identity, status, settings and cursor position. */
+const REPLY = /^\x1b(\[[?>]?[\d;]*[cnR]$|P[01]\$r)/;
 
 /** Long pastes are split into messages of this size. */
 const MAX_MESSAGE_BYTES = 16_384;

@@ -12,7 +12,9 @@ const MAX_MARKS_PER_CELL = 12;
 
 let marks = 0;
 
-export const wcwidth = codePoint => {
+export const wcwidth = content => {
+  // For a repeated character (CSI b), xterm.js passes its cell flags too.
+  const codePoint = Math.min(content & 0x1fffff, 0x10ffff);
   const char = codePoint >= 0x7f && String.fromCodePoint(codePoint);
   if (char && ZERO_WIDTH.test(char)) {
     return ++marks > MAX_MARKS_PER_CELL ? 1 : 0;
