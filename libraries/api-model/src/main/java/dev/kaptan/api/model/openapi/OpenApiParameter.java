@@ -17,14 +17,14 @@ record OpenApiParameter(String name, String in, String type, String description)
     private static final OpenApiParameter PRETTY =
             query("pretty", "string", "If 'true', then the output is pretty printed.");
     private static final OpenApiParameter DRY_RUN =
-            query("dryRun", "string", "'All' runs all stages and persists nothing.");
+            query("dryRun", "string", "If 'All', the request is validated and admitted but not persisted.");
     private static final OpenApiParameter FIELD_MANAGER =
-            query("fieldManager", "string", "Name of who makes the changes.");
+            query("fieldManager", "string", "The name of the actor that makes the changes.");
     private static final OpenApiParameter FIELD_VALIDATION =
             query(
                     "fieldValidation",
                     "string",
-                    "What happens to unknown and duplicate fields: Ignore, Warn or Strict.");
+                    "How to handle unknown and duplicate fields: Ignore, Warn or Strict.");
 
     /** The parameters shared by all operations on a path. */
     static final List<OpenApiParameter> COMMON = List.of(PRETTY);
@@ -36,7 +36,7 @@ record OpenApiParameter(String name, String in, String type, String description)
                     DRY_RUN,
                     FIELD_MANAGER,
                     FIELD_VALIDATION,
-                    query("force", "boolean", "Whether apply takes fields over from others."));
+                    query("force", "boolean", "Take ownership of conflicting fields on apply."));
 
     static final List<OpenApiParameter> DELETE =
             List.of(
@@ -44,47 +44,47 @@ record OpenApiParameter(String name, String in, String type, String description)
                     query(
                             "gracePeriodSeconds",
                             "integer",
-                            "Seconds before the object is deleted; 0 means at once."),
+                            "The grace period in seconds; 0 deletes the object immediately."),
                     query("orphanDependents", "boolean", "Deprecated: use propagationPolicy."),
                     query(
                             "propagationPolicy",
                             "string",
-                            "What happens to dependents: Orphan, Background or Foreground."));
+                            "How dependents are garbage collected: Orphan, Background or Foreground."));
 
     static final List<OpenApiParameter> LIST =
             List.of(
-                    query("allowWatchBookmarks", "boolean", "Whether a watch sends bookmarks."),
-                    query("continue", "string", "Token of the previous page of a list."),
-                    query("fieldSelector", "string", "Restricts the list by fields."),
-                    query("labelSelector", "string", "Restricts the list by labels."),
-                    query("limit", "integer", "The most objects that a page may have."),
-                    query("resourceVersion", "string", "The version that the answer is based on."),
-                    query("resourceVersionMatch", "string", "How resourceVersion is applied."),
-                    query("sendInitialEvents", "boolean", "Whether a watch starts with what is."),
-                    query("timeoutSeconds", "integer", "How long the call may take."),
-                    query("watch", "boolean", "Whether changes are sent as they happen."));
+                    query("allowWatchBookmarks", "boolean", "Request BOOKMARK watch events."),
+                    query("continue", "string", "The continue token from the previous page."),
+                    query("fieldSelector", "string", "Filter objects by their fields."),
+                    query("labelSelector", "string", "Filter objects by their labels."),
+                    query("limit", "integer", "The maximum number of objects per page."),
+                    query("resourceVersion", "string", "The resource version to list at or watch from."),
+                    query("resourceVersionMatch", "string", "How resourceVersion is matched: Exact or NotOlderThan."),
+                    query("sendInitialEvents", "boolean", "Start a watch with events for existing objects."),
+                    query("timeoutSeconds", "integer", "The timeout of the list or watch request."),
+                    query("watch", "boolean", "Stream changes as watch events."));
 
     private static final OpenApiParameter CONTAINER =
-            query("container", "string", "The container; the only one by default.");
+            query("container", "string", "The container name; optional if the Pod has only one.");
 
     static final List<OpenApiParameter> LOG =
             List.of(
                     CONTAINER,
-                    query("follow", "boolean", "Whether the stream goes on."),
-                    query("limitBytes", "integer", "The most bytes to send."),
-                    query("previous", "boolean", "Whether the terminated container is meant."),
-                    query("sinceSeconds", "integer", "Only lines of the last seconds."),
-                    query("tailLines", "integer", "Only the last lines."),
-                    query("timestamps", "boolean", "Whether lines start with their time."));
+                    query("follow", "boolean", "Stream new log lines."),
+                    query("limitBytes", "integer", "The maximum number of bytes to return."),
+                    query("previous", "boolean", "Return the previous container's logs."),
+                    query("sinceSeconds", "integer", "Return only logs newer than this."),
+                    query("tailLines", "integer", "The number of most recent lines to return."),
+                    query("timestamps", "boolean", "Prefix each line with its timestamp."));
 
     static final List<OpenApiParameter> EXEC =
             List.of(
-                    query("command", "string", "The command and its arguments, not a shell line."),
+                    query("command", "string", "The command and its arguments; not run in a shell."),
                     CONTAINER,
-                    query("stderr", "boolean", "Whether stderr is sent."),
-                    query("stdin", "boolean", "Whether stdin is taken."),
-                    query("stdout", "boolean", "Whether stdout is sent."),
-                    query("tty", "boolean", "Whether a terminal is allocated."));
+                    query("stderr", "boolean", "Stream standard error."),
+                    query("stdin", "boolean", "Stream standard input."),
+                    query("stdout", "boolean", "Stream standard output."),
+                    query("tty", "boolean", "Allocate a TTY."));
 
     static OpenApiParameter path(String name, String description) {
         return new OpenApiParameter(name, "path", "string", description);
