@@ -91,6 +91,7 @@
     <!-- 10.26.5 to 10.28.1 treat JSON objects as markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
+    <xterm.version>4.9.0</xterm.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The store of the CLI tests' clusters: ours, or etcd with the profile on-etcd. -->
     <kaptan.it.store>ours</kaptan.it.store>
@@ -138,6 +139,11 @@
         <groupId>org.mvnpm</groupId>
         <artifactId>htm</artifactId>
         <version>${htm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>xterm</artifactId>
+        <version>${xterm.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kaptan</groupId>

@@ -33,7 +33,7 @@ public final class WebUiFilter implements Filter {
     static final String SESSION_PATH = PATH + "/session";
 
     private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/ui/";
-    private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(?:js|css|svg)");
+    private static final Pattern FILE = Pattern.compile("[a-z0-9-]+\\.(?:js|css|svg)");
     private static final Pattern BEARER = Pattern.compile("Bearer ([\\w-]{1,100})");
 
     private final WebUiSessions sessions;
@@ -54,12 +54,18 @@ public final class WebUiFilter implements Filter {
             case "hooks.js" -> preact() + "hooks/dist/hooks.module.js";
             case "htm.js" ->
                     WebJars.directory("org.mvnpm", "htm", "_static") + "dist/htm.module.js";
+            case "xterm.js" -> xterm() + "lib/xterm.js";
+            case "xterm.css" -> xterm() + "css/xterm.css";
             default -> ownResource(name);
         };
     }
 
     private static String preact() {
         return WebJars.directory("org.webjars.npm", "preact", "webjars");
+    }
+
+    private static String xterm() {
+        return WebJars.directory("org.webjars.npm", "xterm", "webjars");
     }
 
     private static @Nullable String ownResource(String name) {
