@@ -84,7 +84,9 @@ class WebUiBulkChangesTest {
             browser.click(".sign-in button");
             browser.click("td [aria-label=shared]");
             browser.awaitText("[aria-label=Selected]", "Label");
-            assertThat(browser.evaluate("document.querySelector('[aria-label=Selected]').innerText"))
+            assertThat(
+                            browser.evaluate(
+                                    "document.querySelector('[aria-label=Selected]').innerText"))
                     .doesNotContain("Delete");
         });
     }

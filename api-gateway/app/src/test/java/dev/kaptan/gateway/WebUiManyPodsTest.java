@@ -192,7 +192,8 @@ class WebUiManyPodsTest {
             browser.awaitText(".tiles", "Pods");
             var token = browser.evaluate("sessionStorage.getItem('kaptan.token')");
             browser.evaluate(CUT);
-            browser.awaitPromise("import('/ui/sign-in.js').then(({ startSession }) => startSession())");
+            browser.awaitPromise(
+                    "import('/ui/sign-in.js').then(({ startSession }) => startSession())");
             browser.awaitText(".tiles", "Pods");
             assertThat(browser.evaluate("sessionStorage.getItem('kaptan.token')")).isEqualTo(token);
         });

@@ -93,10 +93,8 @@ class WebUiTerminalTest {
             var size = browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + size + "}");
             browser.screenshot(900, 700);
-            browser.awaitValue(
-                    ROWS + " < " + size, "true");
-            var smaller =
-                    browser.evaluate(ROWS);
+            browser.awaitValue(ROWS + " < " + size, "true");
+            var smaller = browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + smaller + "}");
             browser.screenshot(1200, 1600);
 

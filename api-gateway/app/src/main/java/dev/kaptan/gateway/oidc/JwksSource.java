@@ -83,8 +83,10 @@ final class JwksSource implements JWKSource<SecurityContext> {
         List<JWK> found = selector.select(cache.getJWKSet(noRefresh(), clock.millis(), context));
         if (found.isEmpty()) {
             var ids = selector.getMatcher().getKeyIDs();
-            String missing = "has no key " + (ids == null ? "for this algorithm" : String.join(", ", ids));
-            throw new KeySourceException(lastFailure == null ? issuer.url() + " " + missing : lastFailure);
+            String missing =
+                    "has no key " + (ids == null ? "for this algorithm" : String.join(", ", ids));
+            throw new KeySourceException(
+                    lastFailure == null ? issuer.url() + " " + missing : lastFailure);
         }
         return found;
     }
@@ -139,7 +141,10 @@ final class JwksSource implements JWKSource<SecurityContext> {
                 byte[] keys = documents.get(URI.create(Json.text(metadata, "jwks_uri")));
                 lastFailure = null;
                 return JWKSet.parse(new String(keys, UTF_8));
-            } catch (IOException | ParseException | MalformedBodyException | IllegalArgumentException e) {
+            } catch (IOException
+                    | ParseException
+                    | MalformedBodyException
+                    | IllegalArgumentException e) {
                 lastFailure = "cannot get the keys of " + issuer.url() + ": " + e.getMessage();
                 LOG.warn("Failed to fetch the keys of {}: {}", issuer.url(), e.getMessage());
                 throw new JWKSetUnavailableException(lastFailure, e);

@@ -1,40 +1,31 @@
 package dev.kaptan.gateway.oidc;
 
+import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import java.util.stream.Collectors;
-import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSVerifier;
-import com.nimbusds.jose.crypto.ECDSAVerifier;
-import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Authenticates OIDC ID tokens from the issuers that the administrator trusts. */
 public final class OidcAuthenticator implements TokenAuthenticator {
@@ -52,7 +43,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         this.clock = clock;
         for (OidcIssuer issuer : trusted) {
             JwksSource source = keys.apply(issuer);
-issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, source)));
+            issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, source)));
         }
     }
 
@@ -68,9 +59,7 @@ issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, sour
                     JwksSource known = before == null ? null : before.keysOf(issuer);
                     return known == null
                             ? new JwksSource(
-                                    issuer,
-                                    OidcProviderClient.of(issuer.authorities()),
-                                    clock)
+                                    issuer, OidcProviderClient.of(issuer.authorities()), clock)
                             : known;
                 },
                 clock);
@@ -125,7 +114,8 @@ issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, sour
             throw new InvalidTokenException("signatures with " + algorithm + " are not accepted");
         }
         try {
-            return trusted.keys().withRefresh(() -> trusted.decoder().decode(jwt.getParsedString()));
+            return trusted.keys()
+                    .withRefresh(() -> trusted.decoder().decode(jwt.getParsedString()));
         } catch (JwtException e) {
             throw new InvalidTokenException(String.valueOf(e.getMessage()));
         }
@@ -145,7 +135,10 @@ issuers.put(issuer.url(), new TrustedIssuer(issuer, source, decoder(issuer, sour
         List<String> audiences = jwt.getAudience();
         if (audiences == null || audiences.stream().noneMatch(issuer.audiences()::contains)) {
             throw new InvalidTokenException(
-                    "expected one of the audiences " + issuer.audiences() + " but got " + audiences);
+                    "expected one of the audiences "
+                            + issuer.audiences()
+                            + " but got "
+                            + audiences);
         }
     }
 }

@@ -1,10 +1,6 @@
 package dev.kaptan.gateway.security;
 
-import org.springframework.security.authentication.AuthenticationProvider;
-import org.springframework.security.authentication.ProviderManager;
-import java.util.function.Consumer;
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
@@ -12,11 +8,10 @@ import dev.kaptan.gateway.audit.AuditFilter;
 import dev.kaptan.gateway.http.RequestContext;
 
 import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.authorization.AuthorizationManager;
-import org.springframework.security.authorization.AuthorizationResult;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.web.DefaultSecurityFilterChain;
 import org.springframework.security.web.FilterChainProxy;
 import org.springframework.security.web.access.ExceptionTranslationFilter;
@@ -61,19 +56,20 @@ public final class SecurityChainFactory {
         filters.add(translation);
         filters.add(
                 new AuthenticationFilter(
-providers(engine, clientAuthorities, tokens, clock),
+                        providers(engine, clientAuthorities, tokens, clock),
                         tokens.anonymous(),
                         new AuthenticationFailureThrottle(System::nanoTime, Thread::sleep)));
         if (audit != null) {
             filters.add(audit.afterAuthentication());
         }
-        filters.add(new ImpersonationFilter(new RequestAuthorizationManager(() -> engine.get().authorizer())));
+        filters.add(
+                new ImpersonationFilter(
+                        new RequestAuthorizationManager(() -> engine.get().authorizer())));
         if (audit != null) {
             filters.add(audit.afterImpersonation());
         }
         filters.addAll(flowControl);
-        filters.add(
-                authorization(() -> withAuditAnnotations(engine.get().authorizer())));
+        filters.add(authorization(() -> withAuditAnnotations(engine.get().authorizer())));
         var proxy =
                 new FilterChainProxy(
                         new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));

@@ -1,14 +1,15 @@
 package dev.kaptan.gateway.security;
 
-import org.springframework.security.core.Authentication;
-import java.time.Instant;
 import dev.kaptan.api.engine.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
+
+import java.time.Instant;
 
 /**
  * Wraps the request's user as a Spring Security authentication. Groups are not mapped to

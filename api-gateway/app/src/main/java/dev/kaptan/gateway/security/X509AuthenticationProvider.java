@@ -1,10 +1,5 @@
 package dev.kaptan.gateway.security;
 
-import org.springframework.security.core.Authentication;
-import org.springframework.security.authentication.AuthenticationProvider;
-import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.tls.TlsContexts;
@@ -12,6 +7,11 @@ import dev.kaptan.service.Sha256;
 import dev.kaptan.service.certificate.CertificateSubject;
 
 import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 

@@ -16,8 +16,8 @@ import java.io.IOException;
 
 /**
  * Serves <a href="https://github.com/swagger-api/swagger-ui">Swagger UI</a> for the server's
- * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token
- * of the web UI's session in the same tab, or one that its user enters.
+ * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token of
+ * the web UI's session in the same tab, or one that its user enters.
  */
 public final class SwaggerUiFilter implements Filter {
 

@@ -1,6 +1,5 @@
 package dev.kaptan.gateway.ui;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.security.UserAuthenticationToken;
 
@@ -10,7 +9,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.HttpRequestHandler;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 
 /**
  * Handles POST at {@value #PATH} by issuing a web UI login code for the caller. The caller needs
@@ -40,6 +38,8 @@ public final class LoginCodeHandler implements HttpRequestHandler {
                     "login codes require a client certificate: log in with your token instead");
         }
         SecretResponseWriter.write(
-                "code", sessions.issueCode(new SessionUser(UserAuthenticationToken.current(), until)), response);
+                "code",
+                sessions.issueCode(new SessionUser(UserAuthenticationToken.current(), until)),
+                response);
     }
 }

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * Builds the web UI's <a href="https://www.w3.org/TR/CSP3/">Content Security Policy</a>, which
  * allows scripts, styles and requests only from this server. The only inline script is the import
  * map, which browsers require to be inline, and the policy allows it by hash. Text can never become
- * markup ({@code require-trusted-types-for}): the only Trusted Types policy, in {@code terminal.js}, accepts one constant string.
+ * markup ({@code require-trusted-types-for}): the only Trusted Types policy, in {@code
+ * terminal.js}, accepts one constant string.
  */
 final class WebUiContentSecurityPolicy {
 

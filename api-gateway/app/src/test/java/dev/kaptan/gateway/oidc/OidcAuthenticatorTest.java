@@ -88,7 +88,9 @@ class OidcAuthenticatorTest {
     private OidcAuthenticator tokens(String mappings) {
         return new OidcAuthenticator(
                 issuers(mappings),
-                issuer -> new JwksSource(issuer, this::document, () -> NOW.plusSeconds(seconds.get())),
+                issuer ->
+                        new JwksSource(
+                                issuer, this::document, () -> NOW.plusSeconds(seconds.get())),
                 CLOCK);
     }
 
@@ -195,7 +197,8 @@ class OidcAuthenticatorTest {
                 claims().notBeforeTime(Date.from(NOW.plusSeconds(600))).build(),
                 "not valid yet");
         assertRejected(tokens, claims().audience("other").build(), "expected one of the audiences");
-        assertRejected(tokens, claims().audience(List.of()).build(), "expected one of the audiences");
+        assertRejected(
+                tokens, claims().audience(List.of()).build(), "expected one of the audiences");
         assertRejected(tokens, claims().subject(null).build(), "no user name");
         assertRejected(
                 tokens(
@@ -253,11 +256,12 @@ class OidcAuthenticatorTest {
         key = key("two");
         seconds.addAndGet(601);
         long end = System.nanoTime() + 60_000_000_000L;
-        assertThatThrownBy(() -> {
-                    while (System.nanoTime() < end) {
-                        tokens.authenticate(token, List.of());
-                    }
-                })
+        assertThatThrownBy(
+                        () -> {
+                            while (System.nanoTime() < end) {
+                                tokens.authenticate(token, List.of());
+                            }
+                        })
                 .hasMessageContaining("has no key one");
     }
 

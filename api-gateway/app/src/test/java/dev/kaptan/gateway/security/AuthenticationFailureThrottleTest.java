@@ -3,26 +3,27 @@ package dev.kaptan.gateway.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
-import org.springframework.security.authentication.AuthenticationProvider;
-import org.springframework.security.authentication.ProviderManager;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.User;
 
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.junit.jupiter.api.Test;
+import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.ProviderManager;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 class AuthenticationFailureThrottleTest {
 
-    private static final TokenAuthenticator.Identity ANN = new TokenAuthenticator.Identity(User.of("ann"), List.of());
+    private static final TokenAuthenticator.Identity ANN =
+            new TokenAuthenticator.Identity(User.of("ann"), List.of());
     private static final String PROXY = "192.0.2.1";
 
     private final AtomicLong now = new AtomicLong();

@@ -17,7 +17,10 @@ record OpenApiParameter(String name, String in, String type, String description)
     private static final OpenApiParameter PRETTY =
             query("pretty", "string", "If 'true', then the output is pretty printed.");
     private static final OpenApiParameter DRY_RUN =
-            query("dryRun", "string", "If 'All', the request is validated and admitted but not persisted.");
+            query(
+                    "dryRun",
+                    "string",
+                    "If 'All', the request is validated and admitted but not persisted.");
     private static final OpenApiParameter FIELD_MANAGER =
             query("fieldManager", "string", "The name of the actor that makes the changes.");
     private static final OpenApiParameter FIELD_VALIDATION =
@@ -49,7 +52,8 @@ record OpenApiParameter(String name, String in, String type, String description)
                     query(
                             "propagationPolicy",
                             "string",
-                            "How dependents are garbage collected: Orphan, Background or Foreground."));
+                            "How dependents are garbage collected: Orphan, Background or"
+                                    + " Foreground."));
 
     static final List<OpenApiParameter> LIST =
             List.of(
@@ -58,9 +62,18 @@ record OpenApiParameter(String name, String in, String type, String description)
                     query("fieldSelector", "string", "Filter objects by their fields."),
                     query("labelSelector", "string", "Filter objects by their labels."),
                     query("limit", "integer", "The maximum number of objects per page."),
-                    query("resourceVersion", "string", "The resource version to list at or watch from."),
-                    query("resourceVersionMatch", "string", "How resourceVersion is matched: Exact or NotOlderThan."),
-                    query("sendInitialEvents", "boolean", "Start a watch with events for existing objects."),
+                    query(
+                            "resourceVersion",
+                            "string",
+                            "The resource version to list at or watch from."),
+                    query(
+                            "resourceVersionMatch",
+                            "string",
+                            "How resourceVersion is matched: Exact or NotOlderThan."),
+                    query(
+                            "sendInitialEvents",
+                            "boolean",
+                            "Start a watch with events for existing objects."),
                     query("timeoutSeconds", "integer", "The timeout of the list or watch request."),
                     query("watch", "boolean", "Stream changes as watch events."));
 
@@ -79,7 +92,10 @@ record OpenApiParameter(String name, String in, String type, String description)
 
     static final List<OpenApiParameter> EXEC =
             List.of(
-                    query("command", "string", "The command and its arguments; not run in a shell."),
+                    query(
+                            "command",
+                            "string",
+                            "The command and its arguments; not run in a shell."),
                     CONTAINER,
                     query("stderr", "boolean", "Stream standard error."),
                     query("stdin", "boolean", "Stream standard input."),
