@@ -1,7 +1,7 @@
 (async () => {
   const { loadTerminal, openTerminal } = await import("/ui/terminal.js");
   await loadTerminal();
-  const container = document.body.appendChild(Object.assign(document.createElement("div"), { className: "terminal" }));
+  const container = document.body.appendChild(Object.assign(document.createElement("div"), { className: "terminal-box" }));
   const terminal = openTerminal(container, { label: "test", onEscape: () => {} });
   const sent = [];
   terminal.onData(text => sent.push(text));

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 class WebUiTerminalTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
-    private static final String TERMINAL = ".terminal textarea";
+    private static final String TERMINAL = ".terminal-box textarea";
     private static final String SCREEN = ".xterm-accessibility-tree";
     private static final String ROWS = "document.querySelector('" + SCREEN + "').children.length";
     private static final String TAB = "\uE004";

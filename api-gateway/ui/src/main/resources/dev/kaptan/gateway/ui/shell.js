@@ -120,7 +120,7 @@ const Session = ({ path, container, onEscape }) => {
     };
   }, [loaded]);
   return html`${message && html`<p class="notice" role="status">${message}</p>`}
-    <div class="terminal" ref=${box}></div>`;
+    <div class="terminal-box" ref=${box}></div>`;
 };
 
 export const Shell = ({ pod, path }) => {
