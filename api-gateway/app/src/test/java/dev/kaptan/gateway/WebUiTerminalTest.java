@@ -15,7 +15,7 @@ import java.nio.file.Path;
 class WebUiTerminalTest {
 
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
-    private static final String TERMINAL = ".terminal textarea";
+    private static final String TERMINAL = ".terminal-box textarea";
     private static final String SCREEN = ".xterm-accessibility-tree";
     private static final String ROWS = "document.querySelector('" + SCREEN + "').children.length";
     private static final String TAB = "\uE004";
@@ -95,10 +95,8 @@ class WebUiTerminalTest {
             var size = browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + size + "}");
             browser.screenshot(900, 700);
-            browser.awaitValue(
-                    ROWS + " < " + size, "true");
-            var smaller =
-                    browser.evaluate(ROWS);
+            browser.awaitValue(ROWS + " < " + size, "true");
+            var smaller = browser.evaluate(ROWS);
             shell.awaitReceived("\"Height\":" + smaller + "}");
             browser.screenshot(1200, 1600);
 
