@@ -105,8 +105,7 @@ class ReplacedMembersIT {
     private void awaitServing() throws Exception {
         for (var member : members.stream().filter(MemberProcess::isRunning).toList()) {
             Polling.await(member.name(), TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(canRead(member)).as(outputs()).isTrue());
+                    .untilAsserted(() -> assertThat(canRead(member)).as(outputs()).isTrue());
         }
     }
 
