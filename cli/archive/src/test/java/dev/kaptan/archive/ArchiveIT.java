@@ -122,7 +122,7 @@ class ArchiveIT {
                 MessageDigest.getInstance("SHA-256")
                         .digest(Files.readAllBytes(TARGET.resolve(NAME + suffix)));
         assertThat(Files.readAllLines(TARGET.resolve("SHA256SUMS")))
-                .contains(HexFormat.of().formatHex(digest) + "  " + NAME + suffix);
+                .contains(HexFormat.of().formatHex(digest) + " *" + NAME + suffix);
     }
 
     @Test
