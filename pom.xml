@@ -65,8 +65,8 @@
     <!-- Without a toolchain, the build's programs would run on the java of the PATH, which may be older. -->
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
     <maven.compiler.fork>true</maven.compiler.fork>
-    <!-- Warnings fail nothing and cost compile time. -Derror-prone.warnings= shows them. -->
-    <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
+    <!-- Warnings fail nothing and cost compile time. -Derror-prone.checks= shows them. -->
+    <error-prone.checks>-XepDisableAllWarnings -Xep:NullAway:ERROR</error-prone.checks>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-boot.version>4.1.2</spring-boot.version>
@@ -663,7 +663,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne ${error-prone.warnings} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+            <arg>-Xplugin:ErrorProne ${error-prone.checks} -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
