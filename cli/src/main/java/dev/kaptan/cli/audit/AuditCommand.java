@@ -31,16 +31,19 @@ import java.util.function.Consumer;
         name = "audit",
         description = {
             "Query the audit log.",
-            "who-changed lists the writes to an object. unused-rights lists the permissions that a"
-                    + " user has and never used."
+            "who-changed lists the writes to an object. unused-permissions lists the permissions"
+                    + " that a user has and never used."
         },
         footer = {
             "  kaptan audit who-changed deployment/web -n shop",
-            "  kaptan audit unused-rights ann"
+            "  kaptan audit unused-permissions ann"
         })
 public final class AuditCommand implements Callable<Integer> {
 
-    @Parameters(index = "0", paramLabel = "who-changed|unused-rights", description = "The query")
+    @Parameters(
+            index = "0",
+            paramLabel = "who-changed|unused-permissions",
+            description = "The query")
     private String subcommand = "";
 
     @Parameters(index = "1", paramLabel = "KIND/NAME|USER", description = "The object or the user")
@@ -68,12 +71,12 @@ public final class AuditCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         return switch (subcommand) {
             case "who-changed" -> whoChanged();
-            case "unused-rights" -> unusedPermissions();
+            case "unused-permissions", "unused-rights" -> unusedPermissions();
             default ->
                     throw new IllegalArgumentException(
                             "unknown audit command '"
                                     + subcommand
-                                    + "': use who-changed KIND/NAME or unused-rights USER");
+                                    + "': use who-changed KIND/NAME or unused-permissions USER");
         };
     }
 

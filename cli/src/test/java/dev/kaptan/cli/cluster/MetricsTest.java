@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * Tests that Prometheus can scrape, with a bearer token, the metrics that the Kubernetes dashboards
  * and alerts use.
  */
+@Tag("integration")
 class MetricsTest {
 
     private static final String OBJECTS =

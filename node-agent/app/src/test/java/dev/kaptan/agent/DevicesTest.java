@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Tests a whole agent with a DRA driver, including agent restarts during device preparation. */
+@Tag("integration")
 class DevicesTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String DRIVER = "variable.example";

@@ -119,7 +119,7 @@ public record StoreMigration(
             throw new MigrationException(
                     ("the target is %d revisions behind the source, and raising it would take as"
                          + " many writes. Raise it offline (see docs/how-to/move-to-etcd.md), or"
-                         + " allow the writes with --most-writes %d")
+                         + " allow the writes with --max-writes %d")
                             .formatted(missing, missing));
         }
     }

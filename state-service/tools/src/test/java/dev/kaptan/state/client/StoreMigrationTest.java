@@ -18,6 +18,7 @@ import io.grpc.Channel;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+@Tag("integration")
 class StoreMigrationTest {
 
     private static final int KEYS = 450;
@@ -149,7 +151,7 @@ class StoreMigrationTest {
         assertThatThrownBy(() -> migration(10, false).run())
                 .isInstanceOf(MigrationException.class)
                 .hasMessageContaining("is 500 revisions behind")
-                .hasMessageContaining("--most-writes 500");
+                .hasMessageContaining("--max-writes 500");
     }
 
     @Test

@@ -59,6 +59,6 @@ class AgentPropertiesTest {
                                 + " or g, such as 10m");
         assertThatThrownBy(() -> bind(Map.of("kaptan.agent.listen", "10250")))
                 .rootCause()
-                .hasMessageStartingWith("set kaptan.agent.listen to a host:port");
+                .hasMessageStartingWith("set kaptan.agent.listen to host:port");
     }
 }
