@@ -107,6 +107,15 @@ public final class KaptanCommand implements Runnable {
                             .description("Show this help")
                             .build());
         }
+        // Scripts pass these to every command, including those that need no cluster.
+        if (spec.parent() != null
+                && spec.parent().parent() == null
+                && !spec.usageMessage().hidden()
+                && spec.findOption("--name") == null) {
+            for (var name : List.of("--name", "--data-dir")) {
+                spec.addOption(OptionSpec.builder(name).type(String.class).hidden(true).build());
+            }
+        }
         if (spec.findOption("--name") != null) {
             ConfigFlags.addIgnoredFlags(spec);
         }

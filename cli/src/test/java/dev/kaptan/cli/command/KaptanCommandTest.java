@@ -50,6 +50,19 @@ class KaptanCommandTest {
                 .filter(argument -> !argument.hidden());
     }
 
+    @Test
+    void everyCommandAcceptsTheOptionsThatSelectACluster() {
+        var commands =
+                KaptanCommand.parser().getSubcommands().values().stream()
+                        .map(CommandLine::getCommandSpec)
+                        .filter(command -> !command.usageMessage().hidden());
+        assertThat(commands)
+                .allSatisfy(command ->
+                        assertThat(command.optionsMap())
+                                .as(command.name())
+                                .containsKeys("--name", "--data-dir", "--port"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
