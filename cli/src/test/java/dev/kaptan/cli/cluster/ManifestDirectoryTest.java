@@ -219,7 +219,7 @@ class ManifestDirectoryTest {
             InMemoryCluster.await(
                     "a report of no objects",
                     this::reported,
-                    List.of("0 objects of " + folder)::equals);
+                    List.of("0 objects from " + folder)::equals);
             assertThat(client().rbac().clusterRoles().withName("rower").get()).isNull();
             assertThat(exists("harbour")).isFalse();
             assertThat(exists("taken-over")).isTrue();
@@ -276,7 +276,7 @@ class ManifestDirectoryTest {
             InMemoryCluster.await(
                     "a report of its objects",
                     this::reported,
-                    List.of("1 objects of " + place)::equals);
+                    List.of("1 objects from " + place)::equals);
         }
         Files.delete(place.resolve("a.yaml"));
         Files.delete(place);

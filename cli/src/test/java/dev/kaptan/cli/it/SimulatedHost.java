@@ -174,7 +174,7 @@ final class SimulatedHost implements AutoCloseable {
 
     private ExternalCommand.Result run(List<String> command) {
         return ExternalCommand.of(inside(command))
-                .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/standalone/target/kaptan"))
+                .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/cli/target/kaptan"))
                 .run(TIMEOUT);
     }
 
