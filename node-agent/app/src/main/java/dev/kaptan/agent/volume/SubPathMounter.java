@@ -152,7 +152,14 @@ final class SubPathMounter {
         } else {
             Files.createFile(target);
         }
-        if (HostMounts.mount("--bind", part.toString(), target.toString()) != null) {
+        var failure = HostMounts.mount("--bind", part.toString(), target.toString());
+        if (failure != null) {
+            // The volume's users can make the mount fail, so only a path of the agent's own shows
+            // that the agent lacks the privilege.
+            if (HostMounts.mount("--bind", target.toString(), target.toString()) == null) {
+                HostMounts.unmountBelow(target);
+                throw new IOException("cannot mount the subPath: " + failure);
+            }
             return part;
         }
         var seen = Files.readAttributes(target, BasicFileAttributes.class).fileKey();

@@ -33,6 +33,23 @@ class SubPathMounterTest {
         }
     }
 
+    @Test
+    void aPrivilegedAgentNeverFallsBackToTheUnmountedPath() throws Exception {
+        var volume = directory.resolve("volume");
+        var disk = Files.createDirectories(volume.resolve("disk"));
+        var target = directory.resolve("target");
+        assumeThat(HostMounts.mount("-t", "tmpfs", "tmpfs", disk.toString())).isNull();
+        try {
+            assertThat(HostMounts.mount("--make-unbindable", disk.toString())).isNull();
+            assertThatThrownBy(() -> SubPathMounter.of(volume, "disk", target, true))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageStartingWith("cannot mount the subPath: ");
+            assertThat(HostMounts.isMountPoint(target)).isFalse();
+        } finally {
+            HostMounts.unmountBelow(directory);
+        }
+    }
+
     /** Every attempt to start the container would leave another directory in the user's volume. */
     @Test
     void leavesNothingBehindIfADirectoryCannotBeCreated() throws Exception {
