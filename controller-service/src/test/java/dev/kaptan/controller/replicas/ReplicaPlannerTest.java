@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -204,7 +206,12 @@ class ReplicaPlannerTest {
                     pods.add(PodFixtures.pending("new" + pods.size()));
                 }
             }
-            case ReplicaStep.DeletePods(List<Pod> victims) -> pods.removeAll(victims);
+            case ReplicaStep.DeletePods(List<Pod> victims) -> {
+                // Pod.equals compares every field, which is slow for this many.
+                var deleted = Collections.newSetFromMap(new IdentityHashMap<Pod, Boolean>());
+                deleted.addAll(victims);
+                pods.removeAll(deleted);
+            }
             case ReplicaStep.NoAction nothing -> {
                 return false;
             }

@@ -14,6 +14,7 @@ import dev.kaptan.testing.Polling;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class RuntimeClassTest {
             """;
 
     @Test
+    @Tag("integration")
     void reportsAMissingClassAndStartsThePodOnceItExists(@TempDir Path directory) throws Exception {
         var runtime =
                 new InMemoryContainerRuntime(

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -12,6 +13,7 @@ class DeletedDefaultsTest {
     private static final String EDITED = RBAC + "/clusterrolebindings/system:public-info-viewer";
 
     @Test
+    @Tag("integration")
     void recreatesDeletedRolesAndBindingsAndKeepsEditedOnes() {
         try (var cluster = new TestServer()) {
             var deleted =

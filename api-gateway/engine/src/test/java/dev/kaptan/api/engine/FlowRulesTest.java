@@ -14,6 +14,7 @@ import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class FlowRulesTest {
 
     @Test
     @Timeout(60)
+    @Tag("integration")
     void kubectlShowsWhetherALevelIsMissing() throws InterruptedException {
         Polling.await("all levels").until(() -> missingLevels().equals(Set.of("False")));
         server.post(

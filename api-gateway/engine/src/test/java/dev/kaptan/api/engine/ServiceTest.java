@@ -9,6 +9,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -90,6 +91,7 @@ class ServiceTest {
     /** Without them, one noisy client could monopolize the server. */
     @Test
     @Timeout(60)
+    @Tag("integration")
     void recreatesThePriorityAndFairnessDefaults() throws InterruptedException {
         String path = "/apis/flowcontrol.apiserver.k8s.io/v1/";
         for (String kind : List.of("prioritylevelconfigurations", "flowschemas")) {

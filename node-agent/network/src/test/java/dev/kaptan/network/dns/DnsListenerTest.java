@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.xbill.DNS.ARecord;
@@ -167,6 +168,7 @@ class DnsListenerTest {
     }
 
     @Test
+    @Tag("integration")
     void idleConnectionsDoNotBlockOtherClients() throws Exception {
         for (int i = 0; i < 600; i++) {
             open.push(

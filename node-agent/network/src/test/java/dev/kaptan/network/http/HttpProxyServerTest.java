@@ -118,6 +118,7 @@ class HttpProxyServerTest {
 
     /** An anonymous client can keep each connection open for 30 seconds. */
     @Test
+    @Tag("integration")
     void thousandsOfHalfOpenConnectionsDoNotBlockRequests() throws Exception {
         assertServesDespiteHalfOpen(HttpProxyServer.MAX_IDLE_CONNECTIONS + 300);
     }

@@ -251,7 +251,11 @@ abstract class ClientPortContract {
         assertThat(sendRaw("GET /" + long1 + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 431 ");
         assertThat(sendRaw("GET /health HTTP/1.1\r\nCookie: " + long1 + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431 ");
-        assertThat(sendRaw("POST /metrics HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n"))
+        assertThat(
+                        sendRaw(
+                                "POST /metrics HTTP/1.1\r\n"
+                                        + "Connection: close\r\n"
+                                        + "Content-Length: 1000000\r\n\r\n"))
                 .startsWith("HTTP/1.1 413 ");
     }
 
