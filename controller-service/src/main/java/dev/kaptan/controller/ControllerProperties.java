@@ -59,7 +59,7 @@ public record ControllerProperties(
         if (rootCa != null) {
             requireFile("root-ca", rootCa, "the PEM file of the cluster's CA");
         }
-        requirePositive("writes-at-once", writesAtOnce);
+        requirePositive("max-concurrent-writes", writesAtOnce);
         requirePositive("terminated-pod-threshold", terminatedPodThreshold);
         if (nodeMonitorGracePeriod.compareTo(Duration.ofSeconds(5)) < 0) {
             throw new IllegalArgumentException(

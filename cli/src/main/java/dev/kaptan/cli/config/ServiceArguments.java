@@ -293,7 +293,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                         options.services().loadBalancerRange()),
                 property("kaptan.agent.service-proxy.dns-address", options.services().dnsIp()),
                 property(
-                        "kaptan.agent.service-proxy.other-machines",
+                        "kaptan.agent.service-proxy.multi-host",
                         options.advertiseAddress() != null),
                 property(
                         "kaptan.agent.service-proxy.allow-external-traffic",
@@ -316,9 +316,11 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                         "kaptan.agent.listen",
                         options.agentAddress(index) + ":" + options.agentPort(index)),
                 property("kaptan.agent.node-address", options.hostAddress(index)),
-                property("kaptan.agent.room.eviction-hard", WorkstationThresholds.EVICTION_HARD),
                 property(
-                        "kaptan.agent.room.image-gc-high-threshold-percent",
+                        "kaptan.agent.node-pressure.eviction-hard",
+                        WorkstationThresholds.EVICTION_HARD),
+                property(
+                        "kaptan.agent.node-pressure.image-gc-high-threshold-percent",
                         WorkstationThresholds.IMAGE_GC_HIGH_THRESHOLD_PERCENT),
                 property("kaptan.agent.tls.certificate", pki.file("kubelet-" + node + ".crt")),
                 property("kaptan.agent.tls.key", pki.file("kubelet-" + node + ".key")),

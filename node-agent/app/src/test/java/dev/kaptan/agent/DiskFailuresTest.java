@@ -186,7 +186,7 @@ class DiskFailuresTest {
                 directoryOf("fills").resolve("volumes/kubernetes.io~empty-dir/v/file"),
                 new byte[2 << 20]);
         agent.close();
-        startAgent("--kaptan.agent.room.eviction-hard=nodefs.available<100%");
+        startAgent("--kaptan.agent.node-pressure.eviction-hard=nodefs.available<100%");
 
         var evicted = awaitPhase("fills", "Failed");
         assertThat(evicted.getReason()).isEqualTo("Evicted");

@@ -82,7 +82,8 @@ public final class AgentUnderTest implements AutoCloseable {
         args.add("--kaptan.agent.tls.certificate=" + pki.file("server.crt"));
         args.add("--kaptan.agent.tls.key=" + pki.file("server.key"));
         args.add("--kaptan.agent.tls.client-ca=" + pki.file("ca.crt"));
-        args.add("--kaptan.agent.room.eviction-hard="); // independent of the host's free disk space
+        args.add("--kaptan.agent.node-pressure.eviction-hard="); // independent of the host's free
+        // disk space
         return args;
     }
 

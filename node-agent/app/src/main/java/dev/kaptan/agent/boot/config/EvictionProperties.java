@@ -24,7 +24,7 @@ import java.time.Duration;
  * @param imageGcLowThresholdPercent usage down to which images are removed
  * @param imageMinimumGcAge minimum age of an unused image before it is removed
  */
-@ConfigurationProperties("kaptan.agent.room")
+@ConfigurationProperties("kaptan.agent.node-pressure")
 public record EvictionProperties(
         @DefaultValue(
                         "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,imagefs.available<15%,imagefs.inodesFree<5%")
@@ -43,7 +43,7 @@ public record EvictionProperties(
                 || imageGcLowThresholdPercent < 0
                 || imageGcHighThresholdPercent > 100) {
             throw new IllegalArgumentException(
-                    "set kaptan.agent.room.image-gc-low-threshold-percent to less than"
+                    "set kaptan.agent.node-pressure.image-gc-low-threshold-percent to less than"
                             + " image-gc-high-threshold-percent, both between 0 and 100");
         }
     }
