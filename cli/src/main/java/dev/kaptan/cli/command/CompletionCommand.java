@@ -21,6 +21,27 @@ import java.util.stream.Stream;
         footer = {"  source <(kaptan completion bash)", "  kaptan completion fish | source"})
 final class CompletionCommand implements Runnable {
 
+    /** Wraps picocli's function, which knows only fixed candidates, to complete existing names. */
+    private static final String BASH_NAMES =
+            """
+            _complete_kaptan_names() {
+              local i selector=() kind=
+              for ((i = 1; i < COMP_CWORD - 1; i++)); do
+                case ${COMP_WORDS[i]} in
+                  --name | --data-dir) selector=("${COMP_WORDS[i]}" "${COMP_WORDS[i+1]/#\\~/$HOME}") ;;
+                esac
+              done
+              case ${COMP_WORDS[1]}:${COMP_WORDS[COMP_CWORD-1]} in
+                *:--name) kind=clusters ;;
+                snapshot:save | snapshot:load | snapshot:delete) kind=snapshots ;;
+                *) _complete_kaptan; return ;;
+              esac
+              local names=$("${COMP_WORDS[0]}" complete-names $kind "${selector[@]}" 2>/dev/null)
+              COMPREPLY=($(compgen -W "$names" -- "${COMP_WORDS[COMP_CWORD]}"))
+            }
+            complete -F _complete_kaptan_names -o default kaptan ./kaptan\
+            """;
+
     enum ShellType {
         BASH,
         ZSH,
@@ -42,7 +63,7 @@ final class CompletionCommand implements Runnable {
         var root = spec.root().commandLine();
         System.out.println(
                 switch (shell) {
-                    case BASH, ZSH -> AutoComplete.bash("kaptan", root);
+                    case BASH, ZSH -> AutoComplete.bash("kaptan", root) + BASH_NAMES;
                     case FISH ->
                             fish(root, "__fish_use_subcommand").collect(Collectors.joining("\n"));
                 });

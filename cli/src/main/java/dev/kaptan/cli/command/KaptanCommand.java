@@ -55,6 +55,7 @@ public final class KaptanCommand implements Runnable {
                     CompletionCommand.class,
                     VersionCommand.class,
                     HelpCommand.class,
+                    CompleteNamesCommand.class,
                     RunCommand.class,
                     RunStoreCommand.class,
                     NodeCommand.class,

@@ -192,6 +192,27 @@ class LauncherIT {
     }
 
     @Test
+    void shellCompletionOffersTheNamesOfClustersAndSnapshots() throws IOException {
+        var snapshot = Files.createDirectories(directory.resolve("kaptan/staging/snapshots/clean"));
+        Files.createFile(snapshot.resolve("state"));
+        var script =
+                """
+                export XDG_DATA_HOME=$1
+                kaptan() { sh "$KAPTAN_DIST/bin/kaptan" "$@"; }
+                source <(kaptan completion bash)
+                try() { COMP_LINE="$*" COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _complete_kaptan_names; echo "${COMPREPLY[@]}"; }
+                try kaptan status --name st
+                try kaptan snapshot --name staging load ''
+                try kaptan sn
+                """;
+        var words =
+                ExternalCommand.of("bash", "-c", script, "bash", directory.toString())
+                        .with(BUILT)
+                        .run(TIMEOUT);
+        assertThat(words.orThrow().lines()).containsExactly("staging", "clean", "snapshot");
+    }
+
+    @Test
     void namedClustersHaveTheirOwnDirectory() throws Exception {
         var environment = BUILT;
         var named = TestCluster.ROOT.resolve(".kaptan-launcher-it");

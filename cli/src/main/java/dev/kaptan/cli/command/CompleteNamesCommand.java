@@ -1,0 +1,41 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.store.Snapshots;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Prints the names of clusters or snapshots, one per line, for the shell completion scripts. */
+@Command(name = "complete-names", hidden = true)
+final class CompleteNamesCommand implements Callable<Integer> {
+
+    enum Kind {
+        CLUSTERS,
+        SNAPSHOTS
+    }
+
+    @Mixin private ClusterSelector selector = new ClusterSelector();
+
+    @Parameters private Kind kind = Kind.CLUSTERS;
+
+    @Override
+    public Integer call() throws IOException {
+        var installation = Installation.current();
+        var names =
+                switch (kind) {
+                    case CLUSTERS ->
+                            installation.dataDirectories().stream()
+                                    .map(installation::nameOf)
+                                    .toList();
+                    case SNAPSHOTS -> new Snapshots(selector.cluster().directory()).names();
+                };
+        names.forEach(System.out::println);
+        return 0;
+    }
+}
