@@ -3,7 +3,7 @@ package dev.kaptan.cli.cluster;
 import dev.kaptan.agent.node.NetworkRulesCondition;
 import dev.kaptan.cli.api.ApiClients;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StartupException;
@@ -95,7 +95,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     static ClusterReadiness await(ClusterPki pki, ClusterOptions options, Instant start)
             throws InterruptedException {
         var system = ManagementFactory.getOperatingSystemMXBean();
-        var loading = new StoreMembersFile(options.dataDirectory()).loadTime();
+        var loading = new StoreTopology(options.dataDirectory()).loadTime();
         Supplier<Duration> timeout =
                 () ->
                         timeoutForLoad(

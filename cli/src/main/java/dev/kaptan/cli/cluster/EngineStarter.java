@@ -1,7 +1,7 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.engine.DockerHostFile;
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.engine.PackageUpdateChecker;
 import dev.kaptan.cli.supervisor.StartupProgress;
@@ -18,12 +18,13 @@ import java.util.List;
 /** Starts the embedded container engine, if the cluster uses it, in parallel with the services. */
 public final class EngineStarter implements AutoCloseable {
 
-    private final @Nullable EngineSupervisor keeper;
-    private final PackageUpdateChecker upkeep;
+    private final @Nullable EngineSupervisor supervisor;
+    private final PackageUpdateChecker updateChecker;
 
-    private EngineStarter(@Nullable EngineSupervisor keeper, PackageUpdateChecker upkeep) {
-        this.keeper = keeper;
-        this.upkeep = upkeep;
+    private EngineStarter(
+            @Nullable EngineSupervisor supervisor, PackageUpdateChecker updateChecker) {
+        this.supervisor = supervisor;
+        this.updateChecker = updateChecker;
     }
 
     /** Returns immediately, unless network tools must be downloaded first. */
@@ -34,30 +35,29 @@ public final class EngineStarter implements AutoCloseable {
     /** Returns immediately, unless network tools must be downloaded first. */
     public static EngineStarter of(Path dataDirectory, NodeEngine engine, List<String> nodes)
             throws IOException, InterruptedException {
-        var keeper = keeper(dataDirectory, engine, nodes);
+        var supervisor = startSupervisor(dataDirectory, engine, nodes);
         try {
-            return new EngineStarter(keeper, PackageUpdateChecker.start(dataDirectory, engine));
+            return new EngineStarter(supervisor, PackageUpdateChecker.start(dataDirectory, engine));
         } catch (IOException | InterruptedException e) {
-            if (keeper != null) {
-                keeper.close();
+            if (supervisor != null) {
+                supervisor.close();
             }
             throw e;
         }
     }
 
-    private static @Nullable EngineSupervisor keeper(
+    private static @Nullable EngineSupervisor startSupervisor(
             Path dataDirectory, NodeEngine engine, List<String> nodes) throws IOException {
-        var last = new DockerHostFile(dataDirectory);
         return switch (engine) {
             case NodeEngine.Simulated _ -> null;
             case NodeEngine.Docker docker -> {
                 if (!docker.isMissing()) {
-                    last.write(docker);
+                    ClusterMetadata.update(
+                            dataDirectory, metadata -> metadata.withEngine(docker.host()));
                 }
                 yield null;
             }
             case NodeEngine.Embedded(var directory, var range) -> {
-                last.delete();
                 var own = new EmbeddedEngine(EngineSettings.of(directory, nodes));
                 var progress = new StartupProgress(dataDirectory);
                 yield EngineSupervisor.start(own, progress::report);
@@ -67,17 +67,17 @@ public final class EngineStarter implements AutoCloseable {
 
     /** Blocks until the engine is running or the first attempt to start it has failed. */
     public void await() throws InterruptedException {
-        if (keeper != null) {
-            keeper.awaitFirstAttempt();
+        if (supervisor != null) {
+            supervisor.awaitFirstAttempt();
         }
     }
 
     /** Leaves the engine running for its containers. */
     @Override
     public void close() {
-        upkeep.close();
-        if (keeper != null) {
-            keeper.close();
+        updateChecker.close();
+        if (supervisor != null) {
+            supervisor.close();
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.kaptan.cli.cluster.LeftoverServiceRules;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.config.StoreMember;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
@@ -111,7 +111,7 @@ public final class RestoreCommand implements Callable<Integer> {
                                 + " only one left");
             }
             var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
-            var size = new StoreMembersFile(held.path());
+            var size = new StoreTopology(held.path());
             int members = size.members();
             long minRevision = currentRevision(held.path());
             var restored =

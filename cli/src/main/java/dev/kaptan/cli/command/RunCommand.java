@@ -6,7 +6,7 @@ import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.EtcdOptions;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
@@ -69,7 +69,7 @@ public final class RunCommand implements Callable<Integer> {
      */
     private ClusterConfig config() throws IOException {
         var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class));
-        int members = new StoreMembersFile(dataDirectory).recorded();
+        int members = new StoreTopology(dataDirectory).recorded();
         return members > config.number(ClusterSetting.STATE_MEMBERS)
                         && !isSpecified(ClusterSetting.STATE_MEMBERS)
                 ? config.with(ClusterSetting.STATE_MEMBERS, members)

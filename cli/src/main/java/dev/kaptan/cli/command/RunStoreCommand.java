@@ -4,7 +4,7 @@ import dev.kaptan.cli.cluster.ClusterProcess;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.engine.NodeEngine;
@@ -43,7 +43,7 @@ final class RunStoreCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var config = ConfigFlags.resolve(spec, dataDirectory, SETTINGS);
         ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot run the store on its own");
-        int members = new StoreMembersFile(dataDirectory).members();
+        int members = new StoreTopology(dataDirectory).members();
         var options =
                 new ClusterOptions(
                         dataDirectory,

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.config;
 
 import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
@@ -9,7 +10,6 @@ import dev.kaptan.cli.startup.StartupException;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ record NamedCluster(Path dataDirectory) {
      * @throws StartupException if no ports are free
      */
     void prepare(String name, Map<ClusterSetting, String> flags) throws IOException {
-        Files.writeString(new DataDirectoryLayout(dataDirectory).name(), name + "\n");
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withName(name));
         var file = new ConfigFile(dataDirectory);
         var stored = file.read();
         if (stored.isSet(ClusterSetting.PORT)) {

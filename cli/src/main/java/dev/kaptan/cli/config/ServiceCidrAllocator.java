@@ -1,5 +1,6 @@
 package dev.kaptan.cli.config;
 
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgress;
@@ -14,14 +15,12 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * Allocates a cluster's Service CIDR. An existing cluster keeps its range; a new cluster gets one
- * that is unused on the host. The range is saved in the file {@code service-cidr} of the data
- * directory.
+ * that is unused on the host. The range is saved in the {@link ClusterMetadata}.
  *
  * @param claims the ranges reserved on this host; a non-root user's clusters see only each other's,
  *     plus the routes of clusters that have run since boot
@@ -81,20 +80,20 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
      * Returns null for a new cluster. Clusters created before ranges were allocated use the default
      * range.
      */
-    private @Nullable ServiceNetwork existing() throws IOException {
+    private @Nullable ServiceNetwork existing() {
         var written = saved();
         if (written != null) {
             return written;
         }
         boolean old =
                 Files.exists(new DataDirectoryLayout(dataDirectory).caCertificate())
-                        || new StoreMembersFile(dataDirectory).recorded() > 0;
+                        || new StoreTopology(dataDirectory).recorded() > 0;
         return old ? ServiceNetwork.DEFAULT : null;
     }
 
-    public @Nullable ServiceNetwork saved() throws IOException {
-        var text = Files.exists(file()) ? Files.readString(file()).strip() : "";
-        return text.isEmpty() ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text));
+    public @Nullable ServiceNetwork saved() {
+        var text = ClusterMetadata.read(dataDirectory).serviceCidr();
+        return text == null ? null : new ServiceNetwork(Ipv4Cidr.parseSubnet(text));
     }
 
     private static @Nullable ServiceNetwork readFromStore(StoreEndpoints etcd) throws IOException {
@@ -120,12 +119,8 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
      * @return false if another cluster on this host also uses it
      */
     public boolean reserve(ServiceNetwork network) throws IOException {
-        if (!network.equals(saved())) {
-            Files.createDirectories(dataDirectory);
-            var scratch = dataDirectory.resolve("service-cidr.new");
-            Files.writeString(scratch, network.services() + "\n");
-            Files.move(scratch, file(), StandardCopyOption.REPLACE_EXISTING);
-        }
+        var range = network.services().toString();
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withServiceCidr(range));
         return claims.tryClaim(network.services(), dataDirectory);
     }
 
@@ -144,9 +139,5 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     /** Returns whether no cluster on this host has a network reserved. */
     public boolean isLast() {
         return claims.isEmpty();
-    }
-
-    private Path file() {
-        return new DataDirectoryLayout(dataDirectory).serviceCidr();
     }
 }

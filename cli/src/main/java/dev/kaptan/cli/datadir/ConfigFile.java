@@ -1,20 +1,10 @@
 package dev.kaptan.cli.datadir;
 
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -40,13 +30,14 @@ public record ConfigFile(Path dataDirectory) {
             return ClusterConfig.DEFAULTS;
         }
         try {
-            var document =
-                    new Load(LoadSettings.builder().build())
-                            .loadFromString(Files.readString(path()));
-            return ClusterConfig.DEFAULTS.with(settings(document), dataDirectory);
-        } catch (YamlEngineException | IllegalArgumentException e) {
-            var reason = String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " ");
-            throw new IllegalArgumentException(path() + " is invalid: " + reason, e);
+            var settings = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
+            FlatYaml.parse(Files.readString(path()))
+                    .forEach((key, value) ->
+                            settings.put(
+                                    setting(key), Objects.toString(value, ClusterConfig.NONE)));
+            return ClusterConfig.DEFAULTS.with(settings, dataDirectory);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(path() + " is invalid: " + e.getMessage(), e);
         }
     }
 
@@ -59,22 +50,7 @@ public record ConfigFile(Path dataDirectory) {
                 : new LegacyDataDirectory(dataDirectory).config();
     }
 
-    private static Map<ClusterSetting, String> settings(@Nullable Object document) {
-        var settings = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
-        if (document instanceof Map<?, ?> entries) {
-            entries.forEach((key, value) -> {
-                if (value instanceof Map || value instanceof List) {
-                    throw new IllegalArgumentException(key + " must be a single value");
-                }
-                settings.put(setting(key), Objects.toString(value, ClusterConfig.NONE));
-            });
-        } else if (document != null) {
-            throw new IllegalArgumentException("expected lines such as 'nodes: 3'");
-        }
-        return settings;
-    }
-
-    private static ClusterSetting setting(Object key) {
+    private static ClusterSetting setting(String key) {
         return Arrays.stream(ClusterSetting.values())
                 .filter(each -> each.key().equals(key))
                 .findFirst()
@@ -87,12 +63,9 @@ public record ConfigFile(Path dataDirectory) {
      */
     public void write(ClusterConfig config) throws IOException {
         var text = render(config);
-        if (Files.exists(path()) && render(read()).equals(text)) {
-            return;
+        if (!Files.exists(path()) || !render(read()).equals(text)) {
+            FlatYaml.replace(path(), text);
         }
-        var scratch = dataDirectory.resolve(NAME + DataDirectoryLayout.TEMP_SUFFIX);
-        DataDirectoryMarker.writeSynced(scratch, text);
-        Files.move(scratch, path(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Converts numbers and booleans so that they are written without quotes. */
@@ -104,12 +77,6 @@ public record ConfigFile(Path dataDirectory) {
     }
 
     private static String render(ClusterConfig config) {
-        var yaml =
-                new Dump(
-                        DumpSettings.builder()
-                                .setDefaultFlowStyle(FlowStyle.BLOCK)
-                                .setSplitLines(false)
-                                .build());
         var text =
                 new StringBuilder(HEADER + " Each start reads them, and its flags update them.\n");
         for (var setting : ClusterSetting.values()) {
@@ -118,7 +85,7 @@ public record ConfigFile(Path dataDirectory) {
             if (value == null) {
                 text.append("#").append(setting.key()).append(":\n");
             } else {
-                text.append(yaml.dumpToString(Map.of(setting.key(), typed(value))));
+                text.append(FlatYaml.render(Map.of(setting.key(), typed(value))));
             }
         }
         return text.toString();

@@ -41,19 +41,15 @@ public record DataDirectoryLayout(Path directory) {
                     ConfigFile.NAME,
                     "control-plane",
                     "controller-manager.conf",
-                    "docker-host",
                     "joined",
                     "joining-control-plane",
                     "kubeconfig",
                     "kubelet.conf",
                     "lock",
-                    "name",
+                    ClusterMetadata.NAME,
                     "network.conf",
                     "restore-committed",
-                    "scheduler.conf",
-                    "service-cidr",
-                    "simulated",
-                    "state-members");
+                    "scheduler.conf");
 
     private static final List<String> DIRECTORIES =
             List.of("engine", "nodes", "snapshots", "logs", "run", "pki");
@@ -113,11 +109,6 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("lock");
     }
 
-    /** Returns the file with the name of a named cluster. */
-    public Path name() {
-        return directory.resolve("name");
-    }
-
     /** Returns the file that exists on a host that joined as a node. */
     public Path membership() {
         return directory.resolve("joined");
@@ -131,26 +122,6 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns a joined host's list of API servers. */
     public Path apiServers() {
         return directory.resolve("api-servers");
-    }
-
-    /** Returns the file that exists while the nodes are simulated. */
-    public Path simulated() {
-        return directory.resolve("simulated");
-    }
-
-    /** Returns the address of the Docker engine that has the Pods. */
-    public Path dockerHost() {
-        return directory.resolve("docker-host");
-    }
-
-    /** Returns the Service IP range. */
-    public Path serviceCidr() {
-        return directory.resolve("service-cidr");
-    }
-
-    /** Returns the number of store members. */
-    public Path storeMembers() {
-        return directory.resolve("state-members");
     }
 
     /** Returns the environment of the boot service. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /**
  * The marker file that identifies a data directory and records its layout version. No command
@@ -14,7 +15,10 @@ public final class DataDirectoryMarker {
 
     static final String MARKER = "kaptan-format";
 
-    private static final int VERSION = 1;
+    /** The first format with a marker. It kept the {@link ClusterMetadata} in several files. */
+    static final String FIRST_VERSION = "1";
+
+    private static final String VERSION = "2";
 
     private DataDirectoryMarker() {}
 
@@ -34,8 +38,12 @@ public final class DataDirectoryMarker {
                 legacy.migrate();
             } else {
                 requireUnused(directory);
-                mark(directory);
+                mark(directory, VERSION);
             }
+        }
+        if (!isCurrent(directory)) {
+            new LegacyDataDirectory(directory).migrateMetadata();
+            mark(directory, VERSION);
         }
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
@@ -68,15 +76,23 @@ public final class DataDirectoryMarker {
      * @throws IllegalArgumentException if this build does not support it
      */
     public static void requireSupported(Path directory) throws IOException {
-        var marker = directory.resolve(MARKER);
-        var version = Files.exists(marker) ? Files.readString(marker).strip() : "";
-        // A crash while the first marker is written can leave it empty.
-        if (!version.isEmpty() && !version.equals(Integer.toString(VERSION))) {
+        var version = version(directory);
+        // A crash while the marker is written can leave it empty.
+        if (!List.of("", FIRST_VERSION, VERSION).contains(version)) {
             throw new IllegalArgumentException(
-                    ("the data directory %s has format %s, and this build supports format %d: use"
+                    ("the data directory %s has format %s, and this build supports format %s: use"
                          + " the newer Kaptan that wrote it, or choose another --data-dir")
                             .formatted(directory, version.lines().findFirst().orElse(""), VERSION));
         }
+    }
+
+    static boolean isCurrent(Path directory) throws IOException {
+        return version(directory).equals(VERSION);
+    }
+
+    private static String version(Path directory) throws IOException {
+        var marker = directory.resolve(MARKER);
+        return Files.exists(marker) ? Files.readString(marker).strip() : "";
     }
 
     /** Returns the error message for a data directory that is not writable. */
@@ -99,8 +115,8 @@ public final class DataDirectoryMarker {
         }
     }
 
-    static void mark(Path directory) throws IOException {
-        writeSynced(directory.resolve(MARKER), VERSION + "\n");
+    static void mark(Path directory, String version) throws IOException {
+        writeSynced(directory.resolve(MARKER), version + "\n");
     }
 
     static void writeSynced(Path file, String text) throws IOException {

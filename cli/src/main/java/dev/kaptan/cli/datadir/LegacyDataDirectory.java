@@ -1,5 +1,7 @@
 package dev.kaptan.cli.datadir;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,8 +17,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A data directory of a build that predates the marker file. Those builds accepted any directory,
- * so it may contain user files under names that Kaptan now owns.
+ * A data directory of an earlier format. Builds that predate the marker file accepted any
+ * directory, so it may contain user files under names that Kaptan now owns.
  */
 record LegacyDataDirectory(Path directory) {
 
@@ -85,10 +87,45 @@ record LegacyDataDirectory(Path directory) {
                             .formatted(directory, String.join(", ", conflicts)));
         }
         new ConfigFile(directory).write(config());
-        DataDirectoryMarker.mark(directory);
-        for (var replaced : List.of("ports", "manifests", "cluster-id")) {
-            if (has(replaced)) {
-                Files.delete(directory.resolve(replaced));
+        DataDirectoryMarker.mark(directory, DataDirectoryMarker.FIRST_VERSION);
+        delete("ports", "manifests", "cluster-id");
+    }
+
+    /** Replaces the files that {@link #metadata} reads. After a crash it can run again. */
+    void migrateMetadata() throws IOException {
+        ClusterMetadata.read(directory).write(directory);
+        delete("name", "simulated", "docker-host", "engine/named", "service-cidr", "state-members");
+    }
+
+    ClusterMetadata metadata() throws IOException {
+        var metadata =
+                new ClusterMetadata(line("name"), engine(), line("service-cidr"), null, null);
+        var store = line("state-members");
+        if (store == null) {
+            return metadata;
+        }
+        var fields = store.split(" ", 2);
+        return metadata.withStore(
+                Integer.parseInt(fields[0]), fields.length > 1 ? Integer.valueOf(fields[1]) : null);
+    }
+
+    private @Nullable String engine() throws IOException {
+        if (has("simulated")) {
+            return ClusterMetadata.SIMULATED;
+        }
+        var dockerHost = line("docker-host");
+        return dockerHost == null && has("engine/named") ? ClusterMetadata.EMBEDDED : dockerHost;
+    }
+
+    private @Nullable String line(String file) throws IOException {
+        var line = text(file).strip();
+        return line.isEmpty() ? null : line;
+    }
+
+    private void delete(String... files) throws IOException {
+        for (var file : files) {
+            if (has(file)) {
+                Files.deleteIfExists(directory.resolve(file));
             }
         }
     }
@@ -97,6 +134,9 @@ record LegacyDataDirectory(Path directory) {
         var conflicts = new ArrayList<>(unknownIn("logs"));
         if (has(ConfigFile.NAME) && !text(ConfigFile.NAME).startsWith(ConfigFile.HEADER)) {
             conflicts.add(ConfigFile.NAME);
+        }
+        if (has(ClusterMetadata.NAME)) {
+            conflicts.add(ClusterMetadata.NAME);
         }
         for (var folder : EVIDENCE.entrySet()) {
             var names = DataDirectoryLayout.children(directory.resolve(folder.getKey()));

@@ -54,9 +54,9 @@ public record Doctor(ClusterHandle cluster, Diagnosis diagnosis, Map<String, Str
                             + ", then log in again");
         } else if (platform.isRoot()
                 && platform.isContainerHost()
-                && !Files.exists(cluster.layout().dockerHost())) {
+                && cluster.dockerHost() == null) {
             diagnosis.ok("no Docker engine: Kaptan uses its embedded engine");
-        } else if (Files.exists(DOCKER_SOCKET) || Files.exists(cluster.layout().dockerHost())) {
+        } else if (Files.exists(DOCKER_SOCKET) || cluster.dockerHost() != null) {
             diagnosis.problem(
                     "the Docker engine does not respond at " + DOCKER_SOCKET + ": start it");
         } else {

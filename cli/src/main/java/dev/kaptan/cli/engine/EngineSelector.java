@@ -1,5 +1,9 @@
 package dev.kaptan.cli.engine;
 
+import static dev.kaptan.cli.datadir.ClusterMetadata.EMBEDDED;
+import static dev.kaptan.cli.datadir.ClusterMetadata.SIMULATED;
+
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.startup.StartupException;
@@ -38,12 +42,7 @@ public record EngineSelector(
         boolean root,
         Function<Path, Ipv4Cidr> podRange) {
 
-    private static final String EMBEDDED = "embedded";
-    private static final String SIMULATED = "simulated";
     private static final String UNIX = "unix://";
-
-    /** A marker file in the engine's directory. */
-    private static final String REQUESTED_MARKER = "named";
 
     /** Selects the engine from this process's environment. */
     public static NodeEngine of(Path dataDirectory, @Nullable String requested) {
@@ -101,7 +100,7 @@ public record EngineSelector(
                 throw engineMismatch("Docker");
             }
             var engine = embedded(); // rejects paths that are too long before anything is written
-            markEmbeddedRequested();
+            save(EMBEDDED);
             return engine;
         }
         if (embeddedSetUp) {
@@ -115,8 +114,7 @@ public record EngineSelector(
      * has no Pods.
      */
     private boolean isSimulated(boolean embeddedSetUp) {
-        var marker = new DataDirectoryLayout(dataDirectory).simulated();
-        boolean before = Files.exists(marker);
+        boolean before = ClusterMetadata.read(dataDirectory).isSimulated();
         boolean request = requested == null ? before : requested.equals(SIMULATED);
         if (request && !before && (embeddedSetUp || hasPods())) {
             throw engineMismatch(embeddedSetUp ? "an embedded engine" : "Docker");
@@ -124,33 +122,24 @@ public record EngineSelector(
         if (!request && before && hasPods()) {
             throw engineMismatch("simulated nodes");
         }
-        try {
-            if (request && !before) {
-                Files.createDirectories(dataDirectory);
-                Files.writeString(marker, "");
-            } else if (!request) {
-                Files.deleteIfExists(marker);
-            }
-        } catch (IOException e) {
-            throw new StartupException("cannot write %s: %s".formatted(marker, e.getMessage()), e);
+        if (request != before) {
+            save(request ? SIMULATED : null);
         }
         return request;
     }
 
     /** Returns whether the embedded engine was requested last, even if it has not started yet. */
     private boolean wasEmbeddedRequested() {
-        return Files.exists(directory().resolve(REQUESTED_MARKER))
-                && new DockerHostFile(dataDirectory).read() == null;
+        return EMBEDDED.equals(ClusterMetadata.read(dataDirectory).engine());
     }
 
-    private void markEmbeddedRequested() {
-        try {
-            Files.createDirectories(directory());
-            Files.writeString(directory().resolve(REQUESTED_MARKER), "");
-        } catch (IOException e) {
-            throw new StartupException(
-                    "cannot write %s: %s".formatted(directory(), e.getMessage()), e);
-        }
+    private void save(@Nullable String engine) {
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withEngine(engine));
+    }
+
+    private NodeEngine.@Nullable Docker lastDocker() {
+        var host = ClusterMetadata.read(dataDirectory).dockerHost();
+        return host == null ? null : new NodeEngine.Docker(host);
     }
 
     private static StartupException engineMismatch(String engine) {
@@ -169,7 +158,7 @@ public record EngineSelector(
                             + address);
         }
         var engine = new NodeEngine.Docker(address);
-        var last = new DockerHostFile(dataDirectory).read();
+        var last = lastDocker();
         if (last != null && !last.equals(engine) && hasPods()) {
             throw engineMismatch("the Docker engine at " + last.host());
         }
@@ -180,7 +169,7 @@ public record EngineSelector(
     private boolean canUseEmbedded() {
         return root
                 && dockerHost == null
-                && new DockerHostFile(dataDirectory).read() == null
+                && lastDocker() == null
                 && !hasPods()
                 && !acceptsConnections(dockerSocket);
     }
@@ -190,7 +179,7 @@ public record EngineSelector(
      * another.
      */
     private NodeEngine docker() {
-        var last = new DockerHostFile(dataDirectory).read();
+        var last = lastDocker();
         if (last != null && (dockerHost == null || hasPods())) {
             return last;
         }

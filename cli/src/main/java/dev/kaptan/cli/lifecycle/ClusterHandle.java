@@ -1,6 +1,7 @@
 package dev.kaptan.cli.lifecycle;
 
 import dev.kaptan.cli.control.ControlSocket;
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.platform.BootService;
@@ -56,7 +57,12 @@ public record ClusterHandle(Installation installation, Path directory) {
     }
 
     public boolean isSimulated() {
-        return Files.exists(layout().simulated());
+        return ClusterMetadata.read(directory).isSimulated();
+    }
+
+    /** Returns the address of the cluster's Docker engine, or null if it does not use Docker. */
+    public @Nullable String dockerHost() {
+        return ClusterMetadata.read(directory).dockerHost();
     }
 
     public ClusterState state() {

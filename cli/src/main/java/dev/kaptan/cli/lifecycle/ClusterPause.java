@@ -5,7 +5,6 @@ import dev.kaptan.cli.platform.Programs;
 import dev.kaptan.cli.supervisor.PauseMarker;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,12 +64,12 @@ public record ClusterPause(ClusterHandle cluster) {
     private void setContainersPaused(boolean paused) throws IOException, InterruptedException {
         var layout = cluster.layout();
         var ctr = new Ctr(layout);
+        var host = cluster.dockerHost();
         if (ctr.isInstalled()) {
             for (var task : ids(ctr.command("tasks", "ls", "-q"))) {
                 Programs.run(ctr.command("tasks", paused ? "pause" : "resume", task));
             }
-        } else if (Files.exists(layout.dockerHost())) {
-            var host = Files.readString(layout.dockerHost()).strip();
+        } else if (host != null) {
             var containers = new ArrayList<String>();
             for (var uid : layout.podUids()) {
                 containers.addAll(

@@ -1,8 +1,7 @@
 package dev.kaptan.cli.pki;
 
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,19 +161,11 @@ public final class ClusterPki {
         PemFiles.write(file("sa.pub"), PemEncoder.of(pair.getPublic()));
     }
 
-    /**
-     * Returns the cluster name that the launcher recorded, which lets the kubeconfigs of several
-     * clusters be merged; null for an unnamed cluster.
-     */
-    private @Nullable String name() throws IOException {
-        var file = new DataDirectoryLayout(directory).name();
-        return Files.exists(file) ? Files.readString(file).strip() : null;
-    }
-
     private void kubeconfig(CertificateSubjects.Client client) throws IOException {
         var target = kubeconfig(client.file());
         var name = name(client);
-        var named = name();
+        // Distinct names let the kubeconfigs of several clusters be merged.
+        var named = ClusterMetadata.read(directory).name();
         var text =
                 new Kubeconfig(
                                 named == null ? "kaptan" : "kaptan-" + named,

@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.config.StoreMember;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.output.TextTable;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
@@ -166,7 +166,7 @@ public record Snapshots(Path dataDirectory) {
         restoreKeys(name, snapshot);
         var leap = Math.max(0, revision - snapshot.revision()) + REVISION_MARGIN;
         var member = RestoredMember.of(snapshot, leap, "kaptan-" + UUID.randomUUID());
-        var size = new StoreMembersFile(dataDirectory);
+        var size = new StoreTopology(dataDirectory);
         var directories = StoreMember.directories(size.members());
         for (var directory : directories) {
             member.write(staged.stage(directory));
@@ -191,12 +191,12 @@ public record Snapshots(Path dataDirectory) {
     /** Returns the revision of a stopped cluster's store, or 0 if there is no store. */
     public long stoppedStoreRevision() throws IOException {
         var directory = dataDirectory.resolve(StoreMember.directory(0));
-        return new StoreMembersFile(dataDirectory).recorded() == 0 || !Files.exists(directory)
+        return new StoreTopology(dataDirectory).recorded() == 0 || !Files.exists(directory)
                 ? 0
                 : new MemberDataDirectory(directory).read().revision();
     }
 
-    List<String> names() throws IOException {
+    public List<String> names() throws IOException {
         if (!Files.isDirectory(root())) {
             return List.of();
         }

@@ -3,7 +3,7 @@ package dev.kaptan.cli.store;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceArguments;
 import dev.kaptan.cli.config.StoreMember;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
@@ -36,12 +36,12 @@ public final class StoreStarter {
 
     private final ClusterOptions options;
     private final ServiceArguments arguments;
-    private final StoreMembersFile size;
+    private final StoreTopology size;
 
     public StoreStarter(ClusterOptions options, ServiceArguments arguments) {
         this.options = options;
         this.arguments = arguments;
-        this.size = new StoreMembersFile(options.dataDirectory());
+        this.size = new StoreTopology(options.dataDirectory());
     }
 
     /** Returns the desired members. */

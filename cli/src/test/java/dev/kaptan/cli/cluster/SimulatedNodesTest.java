@@ -2,6 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.cli.supervisor.RestartHistory;
 
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -214,6 +214,6 @@ class SimulatedNodesTest {
     void theStatusSaysThatContainersAreSimulated() throws IOException {
         assertThat(StatusReport.of(cluster.options().dataDirectory(), RestartHistory.NONE).table())
                 .contains("node-1 Ready (its containers are simulated)");
-        assertThat(Files.exists(cluster.options().dataDirectory().resolve("simulated"))).isTrue();
+        assertThat(ClusterMetadata.read(cluster.options().dataDirectory()).isSimulated()).isTrue();
     }
 }

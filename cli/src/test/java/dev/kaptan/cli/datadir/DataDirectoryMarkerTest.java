@@ -61,7 +61,7 @@ class DataDirectoryMarkerTest {
 
         DataDirectoryMarker.claim(directory);
 
-        assertThat(directory.resolve("kaptan-format")).hasContent("1");
+        assertThat(directory.resolve("kaptan-format")).hasContent("2");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                 .isEqualTo("rwx------");
     }
@@ -111,6 +111,47 @@ class DataDirectoryMarkerTest {
                                 "/srv/manifests"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', simulated docker-host, simulated",
+        "'', docker-host engine/named, unix:///a.sock",
+        "1, engine/named, embedded",
+        "1, docker-host, unix:///a.sock",
+        "1, lock,"
+    })
+    void theMetadataOfAnEarlierFormatIsTheSameBeforeAndAfterMigration(
+            String format, String engineFiles, String engine) throws IOException {
+        writeEarlierCluster();
+        write("name", "010\n");
+        for (var file : engineFiles.split(" ")) {
+            write(file, file.equals("docker-host") ? "unix:///a.sock\n" : "");
+        }
+        if (!format.isEmpty()) {
+            write("kaptan-format", format);
+        }
+        var expected = new ClusterMetadata("010", engine, "10.96.0.0/16", 1, 7443);
+        assertThat(ClusterMetadata.read(directory)).isEqualTo(expected);
+
+        DataDirectoryMarker.claim(directory);
+
+        assertThat(ClusterMetadata.read(directory)).isEqualTo(expected);
+        assertThat(directory.resolve("kaptan-format")).hasContent("2");
+        assertThat(DataDirectoryLayout.children(directory))
+                .doesNotContain(
+                        "name", "simulated", "docker-host", "service-cidr", "state-members");
+    }
+
+    @Test
+    void aMigrationThatCrashedAfterDeletingTheEarlierFilesLosesNothing() throws IOException {
+        writeEarlierCluster();
+        DataDirectoryMarker.claim(directory);
+        write("kaptan-format", "1");
+
+        DataDirectoryMarker.claim(directory);
+
+        assertThat(ClusterMetadata.read(directory).storeBasePort()).isEqualTo(7443);
+    }
+
     @Test
     void anEarlierClusterKeepsItsExternalEtcd() throws IOException {
         writeEarlierCluster();
@@ -138,6 +179,7 @@ class DataDirectoryMarkerTest {
     @ParameterizedTest
     @CsvSource({
         "config.yaml,config.yaml",
+        "metadata.yaml,metadata.yaml",
         "logs/app.log,logs/app.log",
         "engine/main.c,engine",
         "nodes/list.txt,nodes/list.txt",

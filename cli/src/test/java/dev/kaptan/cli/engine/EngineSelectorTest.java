@@ -3,6 +3,7 @@ package dev.kaptan.cli.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
@@ -33,13 +34,18 @@ class EngineSelectorTest {
         return new EngineSelector(data, desired, host, socket, root, engine -> range);
     }
 
-    private NodeEngine docker() {
+    private NodeEngine.Docker docker() {
         return new NodeEngine.Docker("unix://" + directory.resolve("docker.sock"));
     }
 
     private ServerSocketChannel listenAsDocker() throws IOException {
         return ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(directory.resolve("docker.sock")));
+    }
+
+    private void startOn(NodeEngine.Docker engine) {
+        ClusterMetadata.update(
+                directory.resolve("data"), metadata -> metadata.withEngine(engine.host()));
     }
 
     private void runPodOn(String engineFile) throws IOException {
@@ -90,7 +96,7 @@ class EngineSelectorTest {
             assertThat(choose(null, "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
 
             assertThat(choose("docker", null, true)).isEqualTo(docker());
-            new DockerHostFile(directory.resolve("data")).write((NodeEngine.Docker) docker());
+            startOn(docker());
             assertThat(choose(null, null, true)).isEqualTo(docker());
         }
     }
@@ -128,7 +134,7 @@ class EngineSelectorTest {
     void podsStayOnThePreviouslyRequestedDockerEngine() throws IOException {
         var named = new NodeEngine.Docker("unix:///rootless.sock");
         runPodOn("lock");
-        new DockerHostFile(directory.resolve("data")).write(named);
+        startOn(named);
         try (var engine = listenAsDocker()) {
             assertThat(choose(null, null, true)).isEqualTo(named);
             assertThat(choose("docker", "tcp://h:1", true)).isEqualTo(named);
@@ -142,8 +148,7 @@ class EngineSelectorTest {
     /** As after a host reboot, when Kaptan and Docker start concurrently. */
     @Test
     void aClusterWithoutPodsAlsoWaitsForItsPreviousDockerEngine() throws IOException {
-        var data = Files.createDirectories(directory.resolve("data"));
-        new DockerHostFile(data).write((NodeEngine.Docker) docker());
+        startOn(docker());
         assertThat(choose(null, null, true)).isEqualTo(docker());
         assertThat(choose(null, "tcp://h:1", true)).isEqualTo(new NodeEngine.Docker("tcp://h:1"));
         assertThat(choose("embedded", null, true)).isInstanceOf(NodeEngine.Embedded.class);

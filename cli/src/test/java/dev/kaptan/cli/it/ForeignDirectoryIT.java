@@ -65,13 +65,13 @@ class ForeignDirectoryIT {
     @ValueSource(strings = {"reset", "up", "backup out"})
     void aNewerFormatIsRejectedAndUnchanged(String command) throws IOException {
         writeProject();
-        Files.writeString(directory.resolve("kaptan-format"), "2\n");
+        Files.writeString(directory.resolve("kaptan-format"), "3\n");
         var before = content();
 
         var result = launcher(command);
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("has format 2, and this build supports format 1");
+        assertThat(result.errors()).contains("has format 3, and this build supports format 2");
         assertThat(content()).isEqualTo(before);
     }
 

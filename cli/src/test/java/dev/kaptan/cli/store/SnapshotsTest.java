@@ -8,6 +8,7 @@ import dev.kaptan.cli.cluster.LocalCluster;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -184,13 +185,14 @@ class SnapshotsTest {
     void anIncompatibleSnapshotOnlyCausesARestart() throws IOException {
         write("kept");
         assertThat(sendRequest("save fits")).startsWith("0\n");
-        var other = cluster.options().dataDirectory().resolve("service-cidr");
-        Files.writeString(other, "10.98.0.0/16\n");
+        var directory = cluster.options().dataDirectory();
+        var saved = ClusterMetadata.read(directory);
+        ClusterMetadata.update(directory, metadata -> metadata.withServiceCidr("10.98.0.0/16"));
         try {
             assertThat(sendRequest("load fits"))
                     .startsWith("1\nkaptan: fits was saved with a different Service CIDR");
         } finally {
-            Files.delete(other);
+            ClusterMetadata.update(directory, _ -> saved);
         }
         assertThat(value()).isEqualTo("kept");
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceArguments;
 import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.config.StoreMembersFile;
+import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StartupException;
@@ -50,7 +50,7 @@ class StoreStarterTest {
     @Test
     void aNewStoreStartsWithAllItsMembers() {
         assertThat(start(3).needsScaleUp()).isFalse();
-        assertThat(new StoreMembersFile(directory).recorded()).isEqualTo(3);
+        assertThat(new StoreTopology(directory).recorded()).isEqualTo(3);
     }
 
     @Test
@@ -104,7 +104,7 @@ class StoreStarterTest {
     @Test
     void aRestoredStoreStartsOnAnyPortOnce() {
         start(3).needsScaleUp();
-        new StoreMembersFile(directory).record(3);
+        new StoreTopology(directory).record(3);
         assertThat(start(3, 7443).needsScaleUp()).isFalse();
         assertThatThrownBy(() -> start(3).needsScaleUp()).isInstanceOf(StartupException.class);
     }

@@ -1,0 +1,56 @@
+package dev.kaptan.cli.config;
+
+import dev.kaptan.cli.datadir.ClusterMetadata;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.startup.StartupException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * The store's member count, and the API port from which the members' ports were derived. Members
+ * connect to each other on those ports.
+ */
+public record StoreTopology(Path dataDirectory) {
+
+    /** Returns the member count: 0 if there is no store yet, and 1 if none was recorded. */
+    public int recorded() {
+        var members = ClusterMetadata.read(dataDirectory).storeMembers();
+        if (members != null) {
+            return members;
+        }
+        // An empty directory is not a store: it may be a new volume.
+        var first = dataDirectory.resolve(StoreMember.directory(0));
+        try {
+            return DataDirectoryLayout.children(first).isEmpty() ? 0 : 1;
+        } catch (IOException e) {
+            throw new StartupException("cannot read %s: %s".formatted(first, e.getMessage()), e);
+        }
+    }
+
+    /** Returns the API port from which the members' ports were derived, or 0 if unknown. */
+    public int recordedPort() {
+        return Objects.requireNonNullElse(ClusterMetadata.read(dataDirectory).storeBasePort(), 0);
+    }
+
+    /** Returns the member count, or the default count if there is no store yet. */
+    public int members() {
+        return Math.max(1, recorded());
+    }
+
+    /** Returns how long a slow host may take to read or copy the store: one second per MiB. */
+    public Duration loadTime() {
+        return Duration.ofSeconds(new DataDirectoryLayout(dataDirectory).storeBytes() >> 20);
+    }
+
+    public void record(int members, int port) {
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withStore(members, port));
+    }
+
+    /** Records only the count, for members that are not tied to specific ports yet. */
+    public void record(int members) {
+        ClusterMetadata.update(dataDirectory, metadata -> metadata.withStore(members, null));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.kaptan.cli.datadir;
+
+import dev.kaptan.cli.startup.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/**
+ * What Kaptan has chosen or allocated for a cluster, saved in {@code metadata.yaml}. It is separate
+ * from the {@link ClusterConfig}, which users edit and copy, because the cluster's data depends on
+ * it.
+ *
+ * @param name the value of {@code --name}
+ * @param engine {@link #SIMULATED}, {@link #EMBEDDED} or the address of the Docker engine last used
+ * @param serviceCidr the Service IP range
+ * @param storeMembers the store's member count
+ * @param storeBasePort the API port from which the members' peer ports were derived
+ */
+public record ClusterMetadata(
+        @Nullable String name,
+        @Nullable String engine,
+        @Nullable String serviceCidr,
+        @Nullable Integer storeMembers,
+        @Nullable Integer storeBasePort) {
+
+    public static final String SIMULATED = "simulated";
+    public static final String EMBEDDED = "embedded";
+
+    static final String NAME = "metadata.yaml";
+
+    private static final ClusterMetadata EMPTY = new ClusterMetadata(null, null, null, null, null);
+
+    private static final String HEADER = "# Written by Kaptan. The options are in config.yaml.\n";
+
+    /**
+     * Reads the metadata of a data directory of any supported format.
+     *
+     * @throws StartupException if it is unreadable or malformed
+     */
+    public static ClusterMetadata read(Path dataDirectory) {
+        var file = dataDirectory.resolve(NAME);
+        try {
+            // A concurrent migration writes the file before it deletes the earlier ones.
+            var earlier =
+                    DataDirectoryMarker.isCurrent(dataDirectory)
+                            ? EMPTY
+                            : new LegacyDataDirectory(dataDirectory).metadata();
+            return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : earlier;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StartupException("cannot read %s: %s".formatted(file, e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Applies a change and replaces the file atomically, if that changes anything.
+     *
+     * @throws StartupException if the file cannot be read or written
+     */
+    public static synchronized void update(
+            Path dataDirectory, UnaryOperator<ClusterMetadata> change) {
+        var before = read(dataDirectory);
+        var after = change.apply(before);
+        try {
+            if (!after.equals(before)) {
+                Files.createDirectories(dataDirectory);
+                after.write(dataDirectory);
+            }
+        } catch (IOException e) {
+            throw new StartupException(DataDirectoryMarker.unwritableMessage(dataDirectory, e), e);
+        }
+    }
+
+    private static ClusterMetadata parse(Map<String, @Nullable String> values) {
+        var members = values.get("store-members");
+        var port = values.get("store-base-port");
+        return new ClusterMetadata(
+                values.get("name"),
+                values.get("engine"),
+                values.get("service-cidr"),
+                members == null ? null : Integer.valueOf(members),
+                port == null ? null : Integer.valueOf(port));
+    }
+
+    void write(Path dataDirectory) throws IOException {
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        values.put("name", name);
+        values.put("engine", engine);
+        values.put("service-cidr", serviceCidr);
+        values.put("store-members", storeMembers);
+        values.put("store-base-port", storeBasePort);
+        values.values().removeIf(Objects::isNull);
+        FlatYaml.replace(dataDirectory.resolve(NAME), HEADER + FlatYaml.render(values));
+    }
+
+    public boolean isSimulated() {
+        return SIMULATED.equals(engine);
+    }
+
+    /** Returns the address of the Docker engine last used; null if the last engine was another. */
+    public @Nullable String dockerHost() {
+        return isSimulated() || EMBEDDED.equals(engine) ? null : engine;
+    }
+
+    public ClusterMetadata withName(String name) {
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+    }
+
+    public ClusterMetadata withEngine(@Nullable String engine) {
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+    }
+
+    public ClusterMetadata withServiceCidr(@Nullable String serviceCidr) {
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+    }
+
+    public ClusterMetadata withStore(int members, @Nullable Integer basePort) {
+        return new ClusterMetadata(name, engine, serviceCidr, members, basePort);
+    }
+}
