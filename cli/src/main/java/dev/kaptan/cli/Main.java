@@ -22,7 +22,10 @@ public final class Main {
         System.exit(KaptanCommand.parserFor(arguments).execute(args));
     }
 
-    /** Bypasses picocli, whose startup would take longer than most kubectl commands. */
+    /**
+     * Runs {@code kaptan kubectl} without picocli, whose startup takes longer than most kubectl
+     * commands.
+     */
     private static int kubectl(List<String> arguments) throws InterruptedException {
         try {
             return KubectlCommand.run(arguments);

@@ -110,8 +110,8 @@ final class AllControllersFactory implements ControlLoopFactory {
         }
         if (settings.clusterDns() != null) {
             loops.add(new DnsServiceController(settings.clusterDns(), context));
-            // The same hosts serve all of these kinds; a cluster without them does not get their
-            // CRDs.
+            // Node agents serve DNS, Gateways and snapshots, so a cluster without built-in DNS gets
+            // none of their CRDs.
             loops.add(new GatewayController(context));
             loops.add(new SnapshotController(context));
         }

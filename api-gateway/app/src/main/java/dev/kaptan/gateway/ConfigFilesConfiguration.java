@@ -44,7 +44,7 @@ class ConfigFilesConfiguration {
         return new ConfigFileWatcher();
     }
 
-    /** Web UI sessions are ended when the client CAs that authenticated their users change. */
+    /** Loads the TLS files, and revokes all web UI sessions when the client CAs change. */
     @Bean
     ServerTls serverTls(
             GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
@@ -77,7 +77,10 @@ class ConfigFilesConfiguration {
                 all, tokenWebhooks(properties, files), () -> anonymous(properties, rules.get()));
     }
 
-    /** A changed webhook server starts with an empty response cache. */
+    /**
+     * Returns the token webhook's authenticator, which is rebuilt with an empty cache when its
+     * kubeconfig changes.
+     */
     private static List<TokenAuthenticator> tokenWebhooks(
             GatewayProperties properties, ConfigFileWatcher files) {
         var webhook = properties.authenticationTokenWebhook();
@@ -152,7 +155,9 @@ class ConfigFilesConfiguration {
         return KmsPluginPool.forServer();
     }
 
-    /** The encryption configuration file is checked whenever a key is needed. */
+    /**
+     * Returns the transformer for encryption at rest, which reloads its configuration file on use.
+     */
     @Bean
     ValueTransformer storedValues(
             GatewayProperties properties, KmsPluginPool plugins, MeterRegistry meters) {

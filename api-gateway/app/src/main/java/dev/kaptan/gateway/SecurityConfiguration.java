@@ -75,8 +75,8 @@ class SecurityConfiguration {
     }
 
     /**
-     * Closed after the web server, so that the last requests are audited. The filter is null if
-     * auditing is disabled.
+     * Holds the audit filter, or null if auditing is disabled. Closed after the web server, so that
+     * the last requests are audited.
      */
     record AuditFilterHolder(@Nullable AuditFilter filter) implements AutoCloseable {
         @Override

@@ -50,7 +50,7 @@ class WebConfiguration {
 
     static final int ENTRY_ORDER = Ordered.HIGHEST_PRECEDENCE;
 
-    /** A decoded request body takes several times its size in memory. */
+    /** Request bodies may use the heap size divided by this. Decoding multiplies their size. */
     private static final int REQUEST_BODY_HEAP_DIVISOR = 16;
 
     private static final int RESPONSE_HEAP_DIVISOR = 8;
@@ -185,7 +185,7 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Runs before the security chain, so that users without a token can open Swagger UI. */
+    /** Registers Swagger UI ahead of the security chain, so that it opens without a token. */
     @Bean
     FilterRegistrationBean<SwaggerUiFilter> swaggerUi() {
         var registration = new FilterRegistrationBean<>(new SwaggerUiFilter());
@@ -194,7 +194,7 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Also runs before the security chain. */
+    /** Registers the web UI ahead of the security chain, so that it opens without a token. */
     @Bean
     FilterRegistrationBean<WebUiFilter> webUi(WebUiSessions sessions) {
         var registration = new FilterRegistrationBean<>(new WebUiFilter(sessions));
@@ -208,7 +208,7 @@ class WebConfiguration {
         return new WebUiSessions(Clock.systemUTC(), new SecureRandom());
     }
 
-    /** Audit IDs must be unique but need not be secret. */
+    /** Returns a fast, non-cryptographic generator: audit IDs must be unique but not secret. */
     private static RandomGenerator auditIds() {
         long seed = new SecureRandom().nextLong();
         var counter = new java.util.concurrent.atomic.AtomicLong(seed);

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 public final class ApiClients {
 
     /**
-     * Excludes the KMS check: without the KMS plugin, the API still serves everything that it does
-     * not encrypt.
+     * The readiness path without the KMS check, because unencrypted resources are served without
+     * the plugin.
      */
     public static final String READYZ_PATH = "/readyz?exclude=kms-providers";
 
@@ -22,7 +22,8 @@ public final class ApiClients {
     public static KubernetesClient client(Path kubeconfig) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         config.setRequestRetryBackoffLimit(0);
-        // includes the handshake; a stopped server refuses the connection immediately
+        // The timeout includes the TLS handshake; a stopped server refuses the connection
+        // immediately.
         config.setConnectionTimeout(20_000);
         config.setRequestTimeout(20_000);
         return NameValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());

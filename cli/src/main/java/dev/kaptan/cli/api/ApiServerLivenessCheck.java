@@ -19,7 +19,7 @@ public final class ApiServerLivenessCheck implements BooleanSupplier, AutoClosea
     }
 
     /**
-     * Any HTTP status counts as alive, because an administrator's policy may reject the request.
+     * Returns true on any HTTP response, because an administrator's policy may reject the request.
      */
     @Override
     public boolean getAsBoolean() {

@@ -80,9 +80,7 @@ public final class AuditCommand implements Callable<Integer> {
         };
     }
 
-    /**
-     * Prints forbidden requests first, because a role may lack the permissions that they needed.
-     */
+    /** Prints the user's forbidden requests, then the unused permissions. */
     private int unusedPermissions() throws IOException {
         var permissions = new PermissionUsage(object);
         read(object, permissions::add);
@@ -169,7 +167,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    /** A hyphen sorts before a dot, so the current file comes last. */
+    /** Returns whether the file is the current log or a rotated one. */
     private static boolean isLogFile(String name, String file) {
         return file.startsWith(name)
                 && file.substring(name.length()).matches("(-\\d{4}-.*)?\\.log");

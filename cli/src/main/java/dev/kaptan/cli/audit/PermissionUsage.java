@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class PermissionUsage {
 
-    /** Permissions of these groups do not belong to any one user. */
+    /** Groups that are not specific to a user, so their permissions are not reported. */
     private static final Set<String> ALL_USER_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated");
 

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record AgentEndpoint(String node, URI address) {
 
     /**
-     * Returns only the agents that publish an endpoint, because any user who may create Nodes can
-     * create fake ones.
+     * Returns the endpoints of the ready Nodes that publish one; a manually created Node may have
+     * none.
      */
     static List<AgentEndpoint> of(List<Node> nodes) {
         var agents = new ArrayList<AgentEndpoint>();

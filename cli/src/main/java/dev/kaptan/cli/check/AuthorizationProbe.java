@@ -38,7 +38,9 @@ record AuthorizationProbe(KubernetesClient client) {
         return allowed;
     }
 
-    /** A default role allows every user to create a SelfSubjectAccessReview. */
+    /**
+     * Probes with a SelfSubjectAccessReview, which a default RBAC role allows every user to create.
+     */
     boolean isRbacEnabled() {
         return allows(
                 USER_WITHOUT_ROLES,
@@ -50,8 +52,8 @@ record AuthorizationProbe(KubernetesClient client) {
     }
 
     /**
-     * The Node authorizer lets a node read its own Node, which no role grants, but not Secrets that
-     * it does not need.
+     * Probes whether a node may get its own Node, which only the Node authorizer allows, but not
+     * list Secrets.
      */
     boolean isNodeAuthorizerEnabled() {
         var groups = List.of("system:nodes", AUTHENTICATED);

@@ -132,7 +132,7 @@ public record ClusterProbes(
         return plain;
     }
 
-    /** Tries the ports on an address of this host that other hosts may reach. */
+    /** Returns the internal ports that are reachable on a non-loopback address of this host. */
     private List<String> exposedPorts() throws IOException {
         var exposed = new ArrayList<String>();
         for (var network : Collections.list(NetworkInterface.getNetworkInterfaces())) {

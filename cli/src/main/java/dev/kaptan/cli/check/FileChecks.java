@@ -39,7 +39,10 @@ final class FileChecks {
     private static final Pattern CERTIFICATE = Pattern.compile(".+\\.crt");
     private static final Pattern KEY = Pattern.compile(".+\\.key|encryption\\.yaml");
 
-    /** A start renews certificates that expire within 30 days. */
+    /**
+     * The minimum remaining validity; cluster startup renews certificates that expire within 30
+     * days.
+     */
     private static final Duration RENEWAL = Duration.ofDays(29);
 
     private static final String CHMOD_ADVICE = "chmod 600 %s";
@@ -139,7 +142,10 @@ final class FileChecks {
         return checkInput.directory().resolve("pki");
     }
 
-    /** A parent directory that others cannot access is also sufficient. */
+    /**
+     * Returns the store directories that other users can access; none if the data directory is
+     * private.
+     */
     private static List<String> accessibleStores(CheckInput checkInput) {
         return hasAnyPermission(checkInput.directory(), GROUP_AND_OTHER_ACCESS)
                 ? matching(

@@ -118,7 +118,10 @@ final class RbacChecks {
                 .toList();
     }
 
-    /** Ignores cluster-admin bindings, which allow everything and are reported by another check. */
+    /**
+     * Creates a check for bindings that allow any of the requests, except cluster-admin, which has
+     * its own check.
+     */
     private static SecurityCheck allowing(String number, String title, RequestInfo... requests) {
         return new SecurityCheck(
                 number,

@@ -34,7 +34,7 @@ final class TlsProbe {
 
     private TlsProbe() {}
 
-    /** Returns whether the server continues such a handshake; false if it is unreachable. */
+    /** Returns whether the server accepts TLS 1.0 or 1.1; false if it is unreachable. */
     static boolean acceptsOutdatedTls(InetSocketAddress server) {
         for (int minor : OUTDATED) {
             if (accepts(server, minor)) {

@@ -43,7 +43,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** The kubelet's message. */
+    /** The kubelet's NotReady message while the Pod network is not ready. */
     private static final String NO_NETWORK = "container runtime network not ready";
 
     /**
@@ -58,7 +58,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
         private static final String SIMULATED = "simulated://";
 
-        /** Returns empty if the agent has not reported its status yet. */
+        /** Returns the report, or empty if the agent has not reported its status yet. */
         static Optional<NodeReport> of(Node node) {
             return readyCondition(node).map(condition -> of(node, condition));
         }
@@ -171,7 +171,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         };
     }
 
-    /** Returns empty while the API server is not ready. */
+    /** Reads the nodes' readiness; empty while the API server is not ready. */
     private static Optional<ClusterReadiness> poll(KubernetesClient client, Instant start) {
         try {
             return client.raw(ApiClients.READYZ_PATH) == null || !hasDefaultServiceAccount(client)
@@ -207,7 +207,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * Such a status was written by the controllers, which may run on another host, and not by the
+     * Returns whether Ready is Unknown, which the controllers set and which is not a report by the
      * node.
      */
     private static boolean isStatusUnknown(Node node) {
@@ -223,7 +223,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 .orElse(Instant.MIN);
     }
 
-    /** A Node that a user has created has no status. */
+    /** Returns the Ready condition; a manually created Node has none. */
     private static Optional<NodeCondition> readyCondition(Node node) {
         return Stream.ofNullable(node.getStatus())
                 .flatMap(status -> status.getConditions().stream())
@@ -244,7 +244,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
     }
 
-    /** Returns false between a node's registration and the allocation of its Pod CIDR. */
+    /** Returns whether no node is still waiting for its Pod network. */
     boolean isSettled() {
         return nodes.stream().noneMatch(node -> node.reason().startsWith(NO_NETWORK));
     }
@@ -257,7 +257,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         return nodes.stream().map(NodeReport::name).toList();
     }
 
-    /** Whether every node is ready and has installed its packet rules. */
+    /**
+     * Returns whether every node is ready and has installed its Service and NetworkPolicy rules.
+     */
     public boolean servicesWork() {
         return nodes.stream().allMatch(node -> node.ready() && node.warning().isEmpty());
     }

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 public record ControlPlaneDeparture(Path dataDirectory, Duration timeout) {
 
     /**
-     * Does nothing for a cluster with a single control plane node.
+     * Removes the member; does nothing in a single-node control plane.
      *
      * @throws IllegalArgumentException if the store has no quorum
      */
@@ -33,7 +33,8 @@ public record ControlPlaneDeparture(Path dataDirectory, Duration timeout) {
         if (plane == null) {
             return;
         }
-        // Only the local member knows about members that joined after the last start.
+        // Try the local member too, because the saved list lacks members that joined since the last
+        // start.
         int port = new ConfigFile(dataDirectory).readAnyFormat().number(ClusterSetting.STATE_PORT);
         var uris = new ArrayList<URI>();
         uris.add(URI.create("https://" + ClusterOptions.LOOPBACK + ":" + port));

@@ -27,12 +27,12 @@ public final class EngineStarter implements AutoCloseable {
         this.updateChecker = updateChecker;
     }
 
-    /** Returns immediately, unless network tools must be downloaded first. */
+    /** Starts the engine in the background; blocks only to download missing network tools. */
     static EngineStarter of(ClusterOptions options) throws IOException, InterruptedException {
         return of(options.dataDirectory(), options.engine(), options.nodeNames());
     }
 
-    /** Returns immediately, unless network tools must be downloaded first. */
+    /** Starts the engine in the background; blocks only to download missing network tools. */
     public static EngineStarter of(Path dataDirectory, NodeEngine engine, List<String> nodes)
             throws IOException, InterruptedException {
         var supervisor = startSupervisor(dataDirectory, engine, nodes);
@@ -72,7 +72,7 @@ public final class EngineStarter implements AutoCloseable {
         }
     }
 
-    /** Leaves the engine running for its containers. */
+    /** Stops supervising the engine, but leaves it and its containers running. */
     @Override
     public void close() {
         updateChecker.close();

@@ -29,8 +29,8 @@ public record LeftoverServiceRules(Path dataDirectory, List<String> serviceNetwo
     private static final Logger LOG = LoggerFactory.getLogger(LeftoverServiceRules.class);
 
     /**
-     * Removes the rules. Idempotent; failures are ignored, because there are usually no rules where
-     * removal is impossible.
+     * Removes the rules. Idempotent; ignores failures, because a host that cannot remove rules
+     * usually has none.
      */
     public void remove(NodeEngine engine) throws InterruptedException {
         try {
@@ -45,7 +45,7 @@ public record LeftoverServiceRules(Path dataDirectory, List<String> serviceNetwo
         }
     }
 
-    /** A joined host uses the Pod CIDR of the cluster that it joined. */
+    /** Returns the Pod CIDR: that of the joined cluster, if any, otherwise the engine's. */
     private String podRange(NodeEngine engine) {
         var member = JoinedNodeConfig.read(dataDirectory);
         return member == null ? engine.podRange().toString() : member.podRange();

@@ -26,8 +26,8 @@ public record ManifestsOption(Path dataDirectory) {
     }
 
     /**
-     * Validates the flag's value. A saved directory may be missing, in which case its objects are
-     * kept.
+     * Validates the value of {@code --manifests}. A saved value is not checked, because its
+     * directory may be missing.
      *
      * @throws IllegalArgumentException if it is not a directory
      */
@@ -39,7 +39,9 @@ public record ManifestsOption(Path dataDirectory) {
         }
     }
 
-    /** Returns null if the cluster has no manifest directory. */
+    /**
+     * Deletes the last report and creates the reconciler; null if there is no manifest directory.
+     */
     public @Nullable ManifestReconciler keeper(@Nullable Path directory) throws IOException {
         Files.deleteIfExists(reportFile());
         return directory == null

@@ -54,7 +54,7 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
         }
     }
 
-    /** Call while the cluster is stopped. */
+    /** Removes the nodes' containers and files. The cluster must be stopped. */
     public void removeFromHost() throws IOException {
         for (var node : nodes) {
             var containers = new NodeCleanup(options.dataDirectory(), node);
@@ -71,7 +71,7 @@ public record NodeRemoval(ClusterOptions options, List<String> nodes) {
         try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
             for (var node : nodes.reversed()) {
                 client.nodes().withName(node).delete();
-                // DaemonSet Pods, whose containers are already removed.
+                // Force-delete the remaining DaemonSet Pods, whose containers are already removed.
                 client.pods()
                         .inAnyNamespace()
                         .withField("spec.nodeName", node)

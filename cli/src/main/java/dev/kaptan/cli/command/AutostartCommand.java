@@ -42,7 +42,9 @@ import java.util.regex.Pattern;
         footer = {"  kaptan autostart on", "  kaptan autostart off"})
 final class AutostartCommand implements Callable<Integer> {
 
-    /** The variables that a start reads. A service manager provides none of the user's. */
+    /**
+     * The environment variables to save for the boot service, which does not inherit the user's.
+     */
     private static final Pattern VARIABLES =
             Pattern.compile(
                     "KAPTAN_(DIST|HEAP|TIERED|NO_AOT|LOGGING_FORMAT)|DOCKER_HOST|SSL_CERT_FILE|XDG_(DATA|CACHE)_HOME|(?i:(https?|no)_proxy)");

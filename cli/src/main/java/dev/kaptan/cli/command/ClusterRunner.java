@@ -78,7 +78,10 @@ final class ClusterRunner implements AutoCloseable {
         return drained.get();
     }
 
-    /** Called again whenever the services restart within the process, as after a snapshot. */
+    /**
+     * Called when the cluster is ready, including after each in-process restart, such as a snapshot
+     * load.
+     */
     private void onReady(
             ClusterOptions options, ClusterPki pki, ClusterReadiness readiness, String note)
             throws IOException, InterruptedException {

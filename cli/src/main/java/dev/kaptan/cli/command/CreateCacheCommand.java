@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
-/** Creates the {@link AotCache} in the background, after the first start of an archive. */
+/** Creates the {@link AotCache} in the background, after the first start from a release archive. */
 @Command(name = "create-cache", hidden = true)
 final class CreateCacheCommand implements Callable<Integer> {
 

@@ -10,7 +10,9 @@ public final class ErrorMessages {
 
     private ErrorMessages() {}
 
-    /** The JDK's file exceptions often hold only a path, so their reason is added. */
+    /**
+     * Returns the message, adding the reason to file exceptions, which often contain only a path.
+     */
     public static String of(Exception failure) {
         var message =
                 switch (failure) {

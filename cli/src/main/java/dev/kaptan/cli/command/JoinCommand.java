@@ -114,7 +114,10 @@ public final class JoinCommand implements Callable<Integer> {
                 : options.start(ClusterRole.NODE, _ -> hint + " and kubectl delete node.");
     }
 
-    /** Other users can read the command line of a process that keeps running. */
+    /**
+     * Replaces this process with one without the token argument, because other users can read
+     * command lines.
+     */
     private void restartWithoutToken(ClusterHandle cluster) throws IOException {
         var command =
                 new ArrayList<>(

@@ -22,7 +22,7 @@ import java.util.Set;
         footer = {"  kaptan up", "  kaptan kubectl get nodes", "  kaptan up --help"})
 public final class KaptanCommand implements Runnable {
 
-    /** In the order of the help. */
+    /** All commands, in the order in which the help lists them. */
     private static final List<Class<?>> COMMANDS =
             List.of(
                     UpCommand.class,
@@ -86,7 +86,8 @@ public final class KaptanCommand implements Runnable {
 
     private static CommandLine parserOf(List<Class<?>> commands) {
         var root = new CommandLine(new KaptanCommand());
-        // Only the constructor applies the model transformer of a command.
+        // Wrap each command in a CommandLine, because only that constructor applies its model
+        // transformer.
         commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
         complete(root);
         return root.setCaseInsensitiveEnumValuesAllowed(true)
@@ -108,7 +109,7 @@ public final class KaptanCommand implements Runnable {
                             .description("Show this help")
                             .build());
         }
-        // Scripts pass these to every command, including those that need no cluster.
+        // Accept --name and --data-dir on every command, because scripts always pass them.
         if (spec.parent() != null
                 && spec.parent().parent() == null
                 && !spec.usageMessage().hidden()

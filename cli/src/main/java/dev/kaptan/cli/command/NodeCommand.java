@@ -161,7 +161,9 @@ public final class NodeCommand implements Callable<Integer> {
         return false;
     }
 
-    /** Counts certificates that are overdue for renewal but still valid. */
+    /**
+     * Records a renewal failure in the metrics for each certificate that is overdue for renewal.
+     */
     private static void recordOverdueRenewals(NodeCredentials files, ApplicationContext agent)
             throws IOException {
         for (var certificateUsage : CertificateUsage.values()) {

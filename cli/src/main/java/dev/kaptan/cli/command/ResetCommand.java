@@ -60,7 +60,7 @@ public final class ResetCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         var dataDirectory = cluster.directory();
         if (!force) {
-            // The others must learn of it while this member can still vote.
+            // Leave the store before stopping, while this member can still vote for its removal.
             new ControlPlaneDeparture(dataDirectory, LEAVE_TIMEOUT).leave();
         }
         cluster.bootService().uninstall();
@@ -85,7 +85,7 @@ public final class ResetCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** A problem with the user's file must not prevent the reset. */
+    /** Removes the cluster from the user's kubeconfig; a failure does not stop the reset. */
     private static void removeFromUserKubeconfig(ClusterHandle cluster) {
         var kubeconfig = KubeconfigCommand.userKubeconfig();
         try {
@@ -125,7 +125,7 @@ public final class ResetCommand implements Callable<Integer> {
         }
     }
 
-    /** Clusters on one engine share the network, so only the last one removes it. */
+    /** Removes the Docker network that all clusters share; call only for the last one. */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
         var settings = DockerSettings.of("reset", engine.host(), NodeCleanup.NETWORK, range);

@@ -64,8 +64,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * A store that was scaled up or restored keeps its member count, regardless of the saved
-     * setting.
+     * Resolves the configuration. A store with more members than the saved setting keeps its member
+     * count.
      */
     private ClusterConfig config() throws IOException {
         var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class));
@@ -80,7 +80,10 @@ public final class RunCommand implements Callable<Integer> {
         return ConfigFlags.specifiedFlags(spec).containsKey(setting);
     }
 
-    /** In a multi-node control plane, another node may have changed the mode since it was saved. */
+    /**
+     * Returns the mode to publish, or null. A multi-node control plane ignores the saved mode,
+     * which another node may have changed.
+     */
     private @Nullable PodNetworkMode podNetwork(ClusterConfig config) {
         var mode = config.get(ClusterSetting.POD_NETWORK);
         boolean applies =
@@ -110,8 +113,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Defaults to the address that the other control plane nodes know, so that it need not be
-     * repeated on every start.
+     * Returns the advertise address, which defaults to the one that the other control plane nodes
+     * know.
      */
     private static @Nullable String address(
             @Nullable String advertiseAddress, @Nullable ControlPlaneConfig plane) {
@@ -126,7 +129,7 @@ public final class RunCommand implements Callable<Integer> {
         return plane.address();
     }
 
-    /** All control plane nodes must allocate Pod CIDRs from the same range. */
+    /** Selects the engine, which in a multi-node control plane must use the cluster's Pod CIDR. */
     private NodeEngine engine(@Nullable String engine, @Nullable ControlPlaneConfig plane) {
         if (plane == null) {
             return EngineSelector.of(dataDirectory, engine);

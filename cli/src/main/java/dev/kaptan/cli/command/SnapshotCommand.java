@@ -18,7 +18,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Saves and loads named states of a cluster. A running cluster does that in its own process. */
+/**
+ * Saves and loads named snapshots of a cluster. If the cluster is running, its own process does the
+ * work.
+ */
 @Command(
         name = "snapshot",
         description = {

@@ -39,7 +39,7 @@ import java.time.Instant;
         footer = "  kaptan token create")
 public final class TokenCommand {
 
-    /** Allows for a failover, in case the node that ran the leading controllers has failed. */
+    /** The wait for the cluster-info signature, long enough for a controller leader failover. */
     private static final Duration SIGNATURE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -113,7 +113,8 @@ public final class TokenCommand {
     }
 
     /**
-     * The same defaults as kubeadm: the cluster's keys should not be downloadable for a whole day.
+     * Returns kubeadm's default TTL, which is shorter for tokens that can download the cluster's
+     * keys.
      */
     private static Duration defaultTtl(boolean controlPlane) {
         return Duration.ofHours(controlPlane ? 2 : 24);

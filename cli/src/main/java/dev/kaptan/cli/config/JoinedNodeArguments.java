@@ -90,7 +90,9 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
                 property("tls.client-ca", files.ca()));
     }
 
-    /** The node may read Pods for NetworkPolicies, but not Secrets for Ingresses. */
+    /**
+     * Returns the service proxy properties. A joined node may not read the Secrets of Ingresses.
+     */
     private static List<String> network(
             Path directory, ServiceNetwork services, NodeCredentials files) {
         return List.of(

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** The ports a standalone cluster listens on, checked before anything starts. */
 public final class ListenPorts {
 
-    /** The range for a cluster's internal ports, below the ephemeral port range. */
+    /** The start of the range for random ports, which lies below the ephemeral ports. */
     private static final int FIRST_SPARE = 12_000;
 
     private static final int LAST_SPARE = 28_000;

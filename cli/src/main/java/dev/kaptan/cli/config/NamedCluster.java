@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One of several clusters on a host, whose data directories have the same parent. */
+/**
+ * Initializes the data directory of a named cluster, one of several with the same parent directory.
+ */
 record NamedCluster(Path dataDirectory) {
 
     private static final String LOCK = ".kaptan-ports.lock";
@@ -40,7 +42,8 @@ record NamedCluster(Path dataDirectory) {
         }
         var ports = new HashMap<>(flags);
         ports.keySet().retainAll(Set.of(ClusterSetting.PORT, ClusterSetting.STATE_PORT));
-        // Held until the ports are saved, so that concurrent starts choose different ports.
+        // Hold the lock until the ports are saved, so that concurrent starts choose different
+        // ports.
         var lock = dataDirectory.resolveSibling(LOCK);
         try (var channel =
                         FileChannel.open(
@@ -84,10 +87,7 @@ record NamedCluster(Path dataDirectory) {
         return ports;
     }
 
-    /**
-     * Ignores a corrupt directory or another user's, which must not prevent this cluster from
-     * starting.
-     */
+    /** Returns another cluster's ports; empty if its directory is corrupt or unreadable. */
     private static List<Integer> portsOf(Path directory) {
         try {
             var config = new ConfigFile(directory).readAnyFormat();

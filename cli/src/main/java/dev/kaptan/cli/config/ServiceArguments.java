@@ -24,7 +24,9 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     public static final int SCHEDULER_PORT = 10259;
     public static final int CONTROLLERS_PORT = 10257;
 
-    /** The entries of up to two log segments are held in the heap, which all services share. */
+    /**
+     * The store's log segment size; small because up to two segments are held in the shared heap.
+     */
     private static final String SEGMENT_SIZE = "8MB";
 
     /** Maps upstream-format configuration files in the data directory to their properties. */
@@ -79,7 +81,10 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments.toArray(String[]::new);
     }
 
-    /** Other nodes connect to this member when they join or leave the store. */
+    /**
+     * Returns the properties that expose the member to other nodes, which need it to join or leave
+     * the store.
+     */
     private static List<String> advertiseMember(StoreMember member, ControlPlaneConfig plane) {
         return List.of(
                 property("kaptan.state.listen", "0.0.0.0:" + member.port()),
@@ -126,8 +131,8 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * Configuration files that an administrator puts in the data directory take effect on the next
-     * start.
+     * Returns the properties for the configuration files that an administrator has put in the data
+     * directory.
      */
     private List<String> userConfigFiles() {
         var directory = options.dataDirectory();
@@ -155,8 +160,9 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * A single-member store is accessed in-process, so that it shares each object's bytes with the
-     * gateway. With several members, one may stop while the others continue.
+     * Returns the store endpoint properties. A single member is accessed in-process, to share
+     * object bytes with the API server; several are accessed over the network, because one may
+     * stop.
      */
     private List<String> store() {
         return options.etcd() == null && options.stateMembers() == 1
@@ -167,7 +173,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
                 : store(options.store(pki));
     }
 
-    /** Unique for each cluster in this JVM. */
+    /** Returns the in-process endpoint name, which is unique for each cluster in this JVM. */
     private static String inProcessName(StoreMember member) {
         return "store-" + member.port();
     }
@@ -188,7 +194,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments;
     }
 
-    /** Services on this host connect through loopback, whether or not other nodes join. */
+    /** Returns loopback, or all interfaces if the cluster has an advertise address. */
     private String listenHost() {
         return options.advertiseAddress() == null ? LOOPBACK : "0.0.0.0";
     }
@@ -279,7 +285,7 @@ public record ServiceArguments(ClusterOptions options, ClusterPki pki) {
         return arguments.toArray(String[]::new);
     }
 
-    /** There is one service proxy per host, because its nodes share the host's rules. */
+    /** Returns the properties of the host's single service proxy, which all its nodes share. */
     private List<String> serviceProxy() {
         return List.of(
                 property("kaptan.agent.service-proxy.enabled", true),

@@ -27,9 +27,7 @@ import java.util.stream.IntStream;
  */
 public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
-    /**
-     * Upstream's customary range and the ranges after it, each including space for load balancers.
-     */
+    /** The candidate CIDRs from 10.96.0.0 upwards, each including a load balancer range. */
     private static final List<Ipv4Cidr> CANDIDATES =
             IntStream.iterate(96, i -> i < 128, i -> i + 2)
                     .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/15"))
@@ -77,8 +75,8 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     /**
-     * Returns null for a new cluster. Clusters created before ranges were allocated use the default
-     * range.
+     * Returns the saved range, the default for a cluster that predates allocation, or null for a
+     * new cluster.
      */
     private @Nullable ServiceNetwork existing() {
         var written = saved();
@@ -114,7 +112,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     /**
-     * Saves and reserves the network of the cluster's store.
+     * Saves the Service CIDR and reserves it on this host.
      *
      * @return false if another cluster on this host also uses it
      */

@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 public record StoreMember(
         String name, String directory, String peerHost, int port, int peerPort, int metricsPort) {
 
-    /** The distance between members' ports, so that each has etcd's adjacent ports to itself. */
+    /**
+     * The offset between members' ports, which leaves space for each member's peer and metrics
+     * ports.
+     */
     private static final int PORT_STRIDE = 10;
 
     static StoreMember of(ClusterOptions options, int index) {

@@ -73,7 +73,7 @@ public final class ControlServer implements AutoCloseable {
         try (connection) {
             ControlSocket.write(connection, respond(ControlSocket.read(connection), connection));
         } catch (IOException clientExited) {
-            // There is no client left to report to.
+            // The client has disconnected, so the error cannot be reported.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

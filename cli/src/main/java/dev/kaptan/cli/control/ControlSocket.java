@@ -29,7 +29,7 @@ public record ControlSocket(Path path) {
     static final String RESULT = "result";
     static final String ERROR = "error";
 
-    /** The size of {@code sun_path} is 104 bytes on macOS and 108 on Linux. */
+    /** The longest socket path; {@code sun_path} has 104 bytes on macOS and 108 on Linux. */
     private static final int MAX_PATH_BYTES = 100;
 
     /**
@@ -66,7 +66,10 @@ public record ControlSocket(Path path) {
         void run(UnixDomainSocketAddress address) throws IOException;
     }
 
-    /** Reaches a path that is too long for a socket address through a temporary symbolic link. */
+    /**
+     * Runs the action with the socket's address, using a temporary symbolic link if the path is too
+     * long.
+     */
     void withAddress(AddressAction action) throws IOException {
         var absolute = path.toAbsolutePath();
         if (absolute.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_PATH_BYTES) {

@@ -47,7 +47,8 @@ public record ClusterMetadata(
     public static ClusterMetadata read(Path dataDirectory) {
         var file = dataDirectory.resolve(NAME);
         try {
-            // A concurrent migration writes the file before it deletes the earlier ones.
+            // Read the legacy files first, because a concurrent migration deletes them after
+            // writing this file.
             var earlier =
                     DataDirectoryMarker.isCurrent(dataDirectory)
                             ? EMPTY
@@ -103,7 +104,9 @@ public record ClusterMetadata(
         return SIMULATED.equals(engine);
     }
 
-    /** Returns the address of the Docker engine last used; null if the last engine was another. */
+    /**
+     * Returns the address of the Docker engine last used; null if the last engine was not Docker.
+     */
     public @Nullable String dockerHost() {
         return isSimulated() || EMBEDDED.equals(engine) ? null : engine;
     }

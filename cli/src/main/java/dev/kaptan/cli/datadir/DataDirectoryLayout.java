@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 /** The layout of a data directory: the path of every entry that Kaptan creates or reads. */
 public record DataDirectoryLayout(Path directory) {
 
-    /** The suffix of a temporary file that will replace the file of the same name without it. */
+    /** The suffix of the temporary file used to replace a file atomically. */
     static final String TEMP_SUFFIX = ".new";
 
     /**
-     * Configuration files that an administrator provides, and the contents of a new file system.
+     * The entries allowed in a new data directory: an administrator's configuration files and
+     * {@code lost+found}.
      */
     static final Set<String> ALLOWED_BEFORE_FIRST_START =
             Set.of(
@@ -236,7 +237,7 @@ public record DataDirectoryLayout(Path directory) {
         return STORES.stream().mapToLong(store -> size(directory.resolve(store).toFile())).sum();
     }
 
-    /** Unlike {@code Files.walk}, tolerates files that a running store deletes meanwhile. */
+    /** Returns the recursive size; unlike {@code Files.walk}, tolerates concurrent deletions. */
     private static long size(File file) {
         var children = file.listFiles();
         return children == null
@@ -284,7 +285,10 @@ public record DataDirectoryLayout(Path directory) {
         }
     }
 
-    /** Each kubeconfig that Kaptan wrote has its certificate in {@code pki/clients}. */
+    /**
+     * Returns the names of Kaptan's files, including each kubeconfig with a certificate in {@code
+     * pki/clients}.
+     */
     private List<String> files() throws IOException {
         var kubeconfigs =
                 children(directory.resolve("pki/clients")).stream()

@@ -77,7 +77,7 @@ public final class DataDirectoryMarker {
      */
     public static void requireSupported(Path directory) throws IOException {
         var version = version(directory);
-        // A crash while the marker is written can leave it empty.
+        // Accept an empty marker, which a crash while writing it can leave.
         if (!List.of("", FIRST_VERSION, VERSION).contains(version)) {
             throw new IllegalArgumentException(
                     ("the data directory %s has format %s, and this build supports format %s: use"

@@ -42,7 +42,7 @@ record LegacyDataDirectory(Path directory) {
                     "service-cidr",
                     "simulated");
 
-    /** The names that those builds created in each subdirectory. */
+    /** The patterns of the file names that earlier builds created, by subdirectory. */
     private static final Map<String, String> CONTENT =
             Map.of(
                     "logs",
@@ -91,7 +91,7 @@ record LegacyDataDirectory(Path directory) {
         delete("ports", "manifests", "cluster-id");
     }
 
-    /** Replaces the files that {@link #metadata} reads. After a crash it can run again. */
+    /** Moves the legacy metadata files into {@code metadata.yaml}. Safe to repeat after a crash. */
     void migrateMetadata() throws IOException {
         ClusterMetadata.read(directory).write(directory);
         delete("name", "simulated", "docker-host", "engine/named", "service-cidr", "state-members");
@@ -166,13 +166,14 @@ record LegacyDataDirectory(Path directory) {
                 .toList();
     }
 
-    /** Later sources override earlier ones. The engine keeps its own record. */
+    /** Infers the options from the legacy files; later files override earlier ones. */
     ClusterConfig config() throws IOException {
         var flags = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
         find(flags, ClusterSetting.PORT, "kubeconfig", "server: https://127\\.0\\.0\\.1:(\\d+)");
         find(flags, ClusterSetting.STATE_MEMBERS, "state-members", "^(\\d)");
         find(flags, ClusterSetting.MANIFESTS, "manifests", "^(/.*)");
-        // The directory may have been moved since. kubeadm uses the same file name, but no state/.
+        // Detect the built-in store. The path may have moved, and kubeadm uses the same file name
+        // but has no state/.
         if (text("run/store").contains("/pki/apiserver-etcd-client.crt") && has("state/lock")) {
             find(flags, ClusterSetting.STATE_PORT, "run/store", "^endpoints=https://[^:]+:(\\d+)");
         } else {

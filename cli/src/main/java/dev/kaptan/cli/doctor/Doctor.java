@@ -109,7 +109,10 @@ public record Doctor(ClusterHandle cluster, Diagnosis diagnosis, Map<String, Str
         diagnosis.ok("clock");
     }
 
-    /** Go programs, such as kubectl and Helm, never use a proxy for loopback addresses. */
+    /**
+     * Warns if NO_PROXY lacks loopback. Go clients, such as kubectl and Helm, bypass the proxy
+     * anyway.
+     */
     private void checkProxy() {
         if (variable("HTTPS_PROXY").isEmpty()) {
             return;

@@ -110,8 +110,8 @@ public record EngineSelector(
     }
 
     /**
-     * A cluster stays simulated until it is reset, or until another engine is requested while it
-     * has no Pods.
+     * Returns whether the nodes are simulated, and saves a changed choice. Fails if the cluster
+     * already has Pods on another engine.
      */
     private boolean isSimulated(boolean embeddedSetUp) {
         boolean before = ClusterMetadata.read(dataDirectory).isSimulated();
@@ -205,8 +205,7 @@ public record EngineSelector(
     }
 
     /**
-     * Returns whether the cluster has Pods. Their Docker engine may just be slow to start, and a
-     * second engine would run them twice.
+     * Returns whether any node has Pod files. If so, switching engines could run the Pods twice.
      */
     private boolean hasPods() {
         try (var files = Files.walk(dataDirectory, 4)) {

@@ -32,7 +32,8 @@ public record NodeCleanup(Path dataDirectory, String node) {
     public void removeFrom(NodeEngine engine) throws IOException {
         try (var runtime = connect(engine)) {
             if (runtime != null) {
-                // Other clusters may have a node of this name on the same engine.
+                // Select by Pod UID, because another cluster may have a node of this name on the
+                // same engine.
                 removeAll(
                         runtime,
                         Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods"))));
@@ -43,7 +44,10 @@ public record NodeCleanup(Path dataDirectory, String node) {
         }
     }
 
-    /** Unmounts first, because the mounts may expose host files. */
+    /**
+     * Deletes the node's directory after unmounting everything below it, because mounts may expose
+     * host files.
+     */
     public void deleteFiles() throws IOException {
         HostMounts.unmountBelow(directory());
         SafeTreeRemover.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);

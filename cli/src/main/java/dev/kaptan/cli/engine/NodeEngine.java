@@ -20,10 +20,7 @@ public sealed interface NodeEngine {
         static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
         static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
 
-        /**
-         * Returns whether this is only the fallback: the default socket, on which no engine is
-         * listening.
-         */
+        /** Returns whether this is the default socket and no engine is listening on it. */
         public boolean isMissing() {
             return host.equals(DEFAULT_HOST)
                     && !EngineSelector.acceptsConnections(

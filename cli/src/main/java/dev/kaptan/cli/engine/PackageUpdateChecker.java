@@ -31,7 +31,8 @@ public final class PackageUpdateChecker implements AutoCloseable {
     }
 
     /**
-     * Waits for the first attempt to download the tools, so that Services work for the first Pods.
+     * Starts the checker. Blocks for the first download of the tools, so that Services work for the
+     * first Pods.
      */
     public static PackageUpdateChecker start(Path dataDirectory, NodeEngine engine)
             throws IOException, InterruptedException {
@@ -43,7 +44,7 @@ public final class PackageUpdateChecker implements AutoCloseable {
         return upkeep;
     }
 
-    /** The tools are needed only if the Pods run on this host. */
+    /** Returns whether network tools are missing and the Pods run on this host. */
     private boolean needsTools() {
         return switch (engine) {
             case NodeEngine.Simulated _ -> false;
@@ -62,7 +63,9 @@ public final class PackageUpdateChecker implements AutoCloseable {
         }
     }
 
-    /** Returns the time until the next sync. */
+    /**
+     * Downloads missing tools, checks for updates if due, and returns the time until the next sync.
+     */
     private Duration sync() throws InterruptedException {
         try {
             if (needsTools()) {

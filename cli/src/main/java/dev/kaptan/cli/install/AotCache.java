@@ -39,14 +39,20 @@ public record AotCache(Installation installation) {
                 : List.of();
     }
 
-    /** Whether this build has yet to create its cache. {@code KAPTAN_NO_AOT} disables that. */
+    /**
+     * Returns whether the cache must still be created; false after a failed attempt or with {@code
+     * KAPTAN_NO_AOT}.
+     */
     public boolean isMissing() throws IOException {
         return System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
                 && !isCurrent(file())
                 && !isCurrent(failureMarker());
     }
 
-    /** Uses the directory's time too: unpacking a release keeps the old times of its files. */
+    /**
+     * Returns whether the file is newer than the JVM, the jars and their directory, since unpacked
+     * jars keep their old times.
+     */
     private boolean isCurrent(Path file) throws IOException {
         long written = file.toFile().lastModified();
         return written > 0
@@ -79,7 +85,10 @@ public record AotCache(Installation installation) {
         }
     }
 
-    /** Runs a throwaway cluster. The rename keeps a partial file from being used. */
+    /**
+     * Runs a temporary cluster to write the cache, and moves the file into place once it is
+     * complete.
+     */
     private void train(Path directory, Consumer<String> progress)
             throws IOException, InterruptedException {
         var partial = directory.resolve("kaptan.new.aot");
@@ -109,9 +118,8 @@ public record AotCache(Installation installation) {
     }
 
     /**
-     * At startup, the JVM compiles each method to the tier that it reached in training. Tier 2
-     * halves that work and still counts calls, so hot code reaches C2 later. AES-GCM needs C2
-     * immediately.
+     * Returns the JVM options for training. Stopping at tier 2 halves the compilation at startup,
+     * and hot code still reaches C2 later. AES-GCM is excluded because it needs C2 immediately.
      */
     private static List<String> trainingOptions(Path output) {
         return List.of(

@@ -16,7 +16,7 @@ public record ClusterJvm(Installation installation) {
     /** The class that runs every command. */
     public static final String MAIN_CLASS = "dev.kaptan.cli.Main";
 
-    /** The class of the process that restarts a cluster. */
+    /** The main class of the supervisor process. */
     public static final String SUPERVISOR_CLASS = "dev.kaptan.cli.supervisor.SupervisorMain";
 
     private static final List<String> OPTIONS =
@@ -31,14 +31,16 @@ public record ClusterJvm(Installation installation) {
                     "-XX:MaxInlineLevel=6",
                     "-XX:FreqInlineSize=80",
                     "-XX:InlineSmallCode=800",
-                    // Return the memory of a burst after a full collection.
+                    // Shrink the heap after a full collection, to return memory to the operating
+                    // system.
                     "-XX:MinHeapFreeRatio=10",
                     "-XX:MaxHeapFreeRatio=30",
                     "-XX:MarkSweepDeadRatio=0",
                     "-XX:-ShrinkHeapInSteps",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
-                    // Key stores exist only in memory; key stretching takes a tenth of a start.
+                    // Disable key stretching, which takes a tenth of startup; key stores exist only
+                    // in memory.
                     "-Dkeystore.pkcs12.keyPbeIterationCount=1",
                     "-Dfile.encoding=UTF-8",
                     "-Djava.awt.headless=true",

@@ -12,7 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * An unpacked archive or a built checkout, as its start script describes it in system properties.
+ * A Kaptan installation, either a release archive or a built checkout, as described by its start
+ * script's system properties.
  *
  * @param home holds {@code bin} and {@code lib}; it may be read-only
  * @param checkout the source tree, or null for an archive

@@ -41,7 +41,7 @@ public record ControlPlaneConfig(
         others = List.copyOf(others);
     }
 
-    /** Returns null for a cluster with a single control plane node. */
+    /** Reads the file; returns null for a cluster with a single control plane node. */
     public static @Nullable ControlPlaneConfig read(Path dataDirectory) {
         var file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {
@@ -100,20 +100,20 @@ public record ControlPlaneConfig(
         Files.move(scratch, dataDirectory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns a copy for when this node's member has joined the store. */
+    /** Returns a copy that records that this node's member has joined the store. */
     public ControlPlaneConfig joined(List<URI> others) {
         return new ControlPlaneConfig(address, port, node, podRange, storeToken, others, false);
     }
 
-    /** Returns a copy for when this node's member starts a new store on its own. */
+    /** Returns a copy in which this node's member is the only one of a new store. */
     public ControlPlaneConfig alone(String newStoreToken) {
         return new ControlPlaneConfig(
                 address, port, node, podRange, newStoreToken, List.of(), false);
     }
 
     /**
-     * Returns a copy for a running node. Other nodes may join at any time, so after a crash it must
-     * not leave as if there were none.
+     * Returns a copy that lists at least one other member, so that after a crash the node does not
+     * assume that none has joined.
      *
      * @param statePort the local member's port, used as a placeholder until the other members are
      *     known

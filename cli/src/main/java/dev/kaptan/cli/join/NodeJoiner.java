@@ -110,8 +110,8 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     /**
-     * A cluster created in this directory later would mistake the lone certificate for an
-     * incomplete CA.
+     * Deletes the CA certificate, which a cluster created here later would mistake for a CA without
+     * a key.
      */
     private static void deleteCa(NodeCredentials files) throws IOException {
         Files.deleteIfExists(files.ca());
@@ -167,7 +167,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
         return ApiConnection.open(new Credentials.Kubeconfig(files.kubeconfig()), "join");
     }
 
-    /** The node advertises the local address that it uses to reach the server. */
+    /** Returns the local address used to reach the server, which the node advertises. */
     private String localAddress() throws IOException {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), CONNECT_MS);

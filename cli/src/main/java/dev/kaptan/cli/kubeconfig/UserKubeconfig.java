@@ -166,7 +166,10 @@ public record UserKubeconfig(Path file) {
         }
     }
 
-    /** kubectl reads YAML 1.1, in which strings such as "on" and "010" must stay quoted. */
+    /**
+     * Creates a YAML 1.1 reader and writer, so that strings such as "on" and "010" stay quoted for
+     * kubectl.
+     */
     private static Yaml yaml() {
         var loading = new LoaderOptions();
         loading.setCodePointLimit(Integer.MAX_VALUE);

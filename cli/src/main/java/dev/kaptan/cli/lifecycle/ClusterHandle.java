@@ -75,7 +75,7 @@ public record ClusterHandle(Installation installation, Path directory) {
                 supervisor == null ? RestartHistory.NONE : supervisor.restarts());
     }
 
-    /** A cluster keeps running if its supervisor is killed. */
+    /** Derives the phase. A cluster whose supervisor was killed still counts as running. */
     private ClusterState.Phase phase(
             SupervisorClient.@Nullable Status supervisor, @Nullable ProcessHandle process) {
         if (supervisor != null && (!supervisor.ready() || process == null)) {

@@ -20,8 +20,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     private static final String ERROR = "kaptan: ";
 
     /**
-     * Returns the cluster's state after stopping a supervisor whose cluster has crashed, so that
-     * the user gets no backoff and sees the error.
+     * Stops a crashed cluster's supervisor, so that the next start skips the backoff, and returns
+     * the state.
      */
     public ClusterState stateBeforeStart() throws IOException, InterruptedException {
         if (cluster.state().phase() == ClusterState.Phase.RESTARTING) {
@@ -78,8 +78,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     }
 
     /**
-     * A checkout has just been built and creates its cache now. An archive creates it in the
-     * background after the first start, which is faster without waiting for it.
+     * Resumes a paused cluster, and creates the AOT cache of a checkout. A release archive creates
+     * it in the background after its first start.
      */
     private void prepare(ClusterRole role) throws IOException, InterruptedException {
         new ClusterPause(cluster).resumeIfPaused();

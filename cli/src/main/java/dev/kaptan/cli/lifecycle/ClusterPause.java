@@ -27,7 +27,7 @@ public record ClusterPause(ClusterHandle cluster) {
         boolean paused = state.phase() == ClusterState.Phase.PAUSED;
         var process = Objects.requireNonNull((paused ? state : cluster.requireRunning()).process());
         marker().write(process);
-        // The JVM goes first, or its probes would fail and restart the containers.
+        // Suspend the JVM first, or its probes would fail and restart the containers.
         Platform.current().setSuspended(process, true);
         setContainersPaused(true);
         return !paused;
@@ -46,7 +46,7 @@ public record ClusterPause(ClusterHandle cluster) {
         return resumeIfPaused();
     }
 
-    /** Also unpauses the containers of a cluster that was killed while it was paused. */
+    /** Resumes a paused cluster, or only its containers if it was killed while paused. */
     boolean resumeIfPaused() throws IOException, InterruptedException {
         if (!marker().exists()) {
             return false;
@@ -60,7 +60,10 @@ public record ClusterPause(ClusterHandle cluster) {
         return true;
     }
 
-    /** Failures are ignored: a container may have exited, or be in that state already. */
+    /**
+     * Pauses or unpauses the containers, ignoring those that have exited or are already in that
+     * state.
+     */
     private void setContainersPaused(boolean paused) throws IOException, InterruptedException {
         var layout = cluster.layout();
         var ctr = new Ctr(layout);

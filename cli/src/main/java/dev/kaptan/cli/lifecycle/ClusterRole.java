@@ -1,6 +1,6 @@
 package dev.kaptan.cli.lifecycle;
 
-/** What a cluster's JVM runs. */
+/** The components that a cluster's JVM runs. */
 public enum ClusterRole {
     /** The control plane and the nodes of this host. */
     CLUSTER("run"),

@@ -61,7 +61,9 @@ public record ClusterStopper(ClusterHandle cluster) {
         }
     }
 
-    /** Returns the supervisor first, so that it does not restart the cluster. */
+    /**
+     * Returns the processes to stop, the supervisor first so that it does not restart the cluster.
+     */
     private Stream<ProcessHandle> processes() {
         var processes = new ClusterProcesses(cluster.layout());
         return Stream.concat(
@@ -72,7 +74,10 @@ public record ClusterStopper(ClusterHandle cluster) {
         return processes().findAny().isEmpty() && cluster.state().isStopped();
     }
 
-    /** Polls the command lines: {@link ProcessHandle#onExit} waits forever for a zombie. */
+    /**
+     * Waits for the exit by polling, because {@link ProcessHandle#onExit} waits forever for a
+     * zombie.
+     */
     private boolean awaitExit(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!isStopped()) {

@@ -46,7 +46,7 @@ record AppliedObjectRef(
         return String.join(" ", apiVersion, kind, namespace, name, file);
     }
 
-    /** Omits the API version, which a manifest may change. */
+    /** Returns the group, kind, namespace and name; a manifest may change the version. */
     String identity() {
         int slash = apiVersion.indexOf('/');
         var group = slash < 0 ? "" : apiVersion.substring(0, slash);

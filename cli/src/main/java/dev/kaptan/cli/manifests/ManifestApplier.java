@@ -112,7 +112,7 @@ final class ManifestApplier {
     }
 
     /**
-     * Objects are added to the inventory before they are applied, so that they are found after a
+     * Applies and prunes. Objects are added to the inventory first, so that they are found after a
      * crash.
      */
     private void run(Collection<String> changed) {
@@ -134,7 +134,10 @@ final class ManifestApplier {
         }
     }
 
-    /** Retries failures, because an object may depend on a later one, such as its namespace. */
+    /**
+     * Applies the objects and retries failures, because an object may depend on a later one, such
+     * as its namespace.
+     */
     private void applyAll(Map<AppliedObjectRef, ManifestObject> pending) {
         var failures = new LinkedHashMap<AppliedObjectRef, String>();
         int left;

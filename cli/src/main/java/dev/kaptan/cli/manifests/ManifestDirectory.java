@@ -52,7 +52,7 @@ record ManifestDirectory(Path root) {
         return files;
     }
 
-    /** For example {@code .git}, which may contain thousands of files. */
+    /** Returns whether any path element starts with a dot, such as {@code .git}. */
     private boolean isHidden(Path path) {
         return ("/" + root.relativize(path)).contains("/.");
     }

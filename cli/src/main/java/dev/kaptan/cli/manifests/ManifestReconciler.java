@@ -128,7 +128,8 @@ public final class ManifestReconciler implements AutoCloseable {
     }
 
     /**
-     * The directory may be on an unmounted volume. All files are applied again when it reappears.
+     * Reports an unavailable directory without pruning; all files are applied again when it
+     * reappears.
      */
     private void keepObjects(String reason) {
         applied = Map.of();

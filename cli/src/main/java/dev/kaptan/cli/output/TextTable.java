@@ -14,7 +14,7 @@ public final class TextTable {
 
     private TextTable() {}
 
-    /** Every row must have as many cells as the first row, which is the header. */
+    /** Formats the rows. Each must have as many cells as the first, which is the header. */
     public static List<String> of(List<List<String>> rows) {
         var widths =
                 IntStream.range(0, rows.getFirst().size())

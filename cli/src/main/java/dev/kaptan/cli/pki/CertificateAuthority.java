@@ -162,7 +162,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** Generates the uncertified key pair that signs service account tokens. */
+    /** Generates the key pair that signs service account tokens; it has no certificate. */
     static KeyPair signingKey() {
         return newKeyPair(KeyType.EC);
     }

@@ -14,8 +14,8 @@ final class CertificateCheck {
     private CertificateCheck() {}
 
     /**
-     * Returns whether it is signed by the CA, is valid beyond {@code until}, and covers every name
-     * of the profile.
+     * Returns whether the certificate is signed by the CA, is valid beyond {@code until}, and
+     * covers every name of the profile.
      */
     static boolean isUsable(
             X509Certificate certificate,

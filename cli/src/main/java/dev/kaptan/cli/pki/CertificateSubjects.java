@@ -101,7 +101,7 @@ public record CertificateSubjects(
                 "kube-etcd", SubjectAltNames.names(hosts), SubjectAltNames.addresses(hosts));
     }
 
-    /** Store members act as both client and server for each other. */
+    /** Returns the profile of store members, which are both clients and servers of each other. */
     CertificateProfile etcdPeer() {
         return new CertificateProfile(
                 "kube-etcd-peer",

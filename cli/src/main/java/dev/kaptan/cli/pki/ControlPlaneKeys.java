@@ -84,7 +84,10 @@ public record ControlPlaneKeys(Map<String, String> files) {
         return sealed;
     }
 
-    /** Secret keys cannot contain a slash; kubeadm also uses {@code etcd-ca.crt}. */
+    /**
+     * Returns the Secret key for a file, with a hyphen for each slash, as in kubeadm's {@code
+     * etcd-ca.crt}.
+     */
     private static String entry(String name) {
         return name.replace('/', '-');
     }

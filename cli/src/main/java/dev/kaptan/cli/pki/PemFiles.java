@@ -63,7 +63,7 @@ final class PemFiles {
         write(file, text, false);
     }
 
-    /** Returns once the file is synced to disk, because later writes are useless without it. */
+    /** Writes the file, and syncs it and its directory to disk. */
     static void writeDurably(Path file, String text) throws IOException {
         write(file, text, true);
         Fsync.sync(file.resolveSibling("."));

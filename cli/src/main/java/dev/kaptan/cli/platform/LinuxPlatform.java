@@ -49,7 +49,8 @@ final class LinuxPlatform extends PosixPlatform {
         if (simulated) {
             return;
         }
-        // Container engines enable forwarding for their first container.
+        // Check only if there are Pods, because engines enable forwarding for their first
+        // container.
         if (hasPods && sysctl("net/ipv4/ip_forward") == 0) {
             diagnosis.problem(
                     "IP forwarding is disabled, so Pods have no network: sudo sysctl"
@@ -132,7 +133,7 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    /** A setting that the kernel does not expose sets no limit. */
+    /** Reads a kernel setting; returns {@code Long.MAX_VALUE} if the kernel does not expose it. */
     private long sysctl(String name) throws IOException {
         var value = read(proc.resolve("sys").resolve(name)).strip();
         return value.isEmpty() ? Long.MAX_VALUE : Long.parseLong(value);

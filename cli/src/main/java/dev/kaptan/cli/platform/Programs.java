@@ -54,7 +54,10 @@ public final class Programs {
         return process.waitFor();
     }
 
-    /** After Ctrl-C the command has its own signal, and gets time to restore the terminal. */
+    /**
+     * Terminates the command after a short wait, in which it can handle Ctrl-C and restore the
+     * terminal.
+     */
     private static void terminate(Process process) {
         try {
             if (!process.waitFor(Duration.ofMillis(200))) {

@@ -67,7 +67,7 @@ record SystemdService(
         if (!run("daemon-reload") || !run("enable", "-q", unit.getFileName().toString())) {
             throw new IOException("systemd rejected " + unit);
         }
-        // Without lingering, a user's services run only while the user is logged in.
+        // Enable lingering; otherwise a user's services run only while the user is logged in.
         return system || Programs.run(List.of("loginctl", "enable-linger")).succeeded()
                 ? List.of()
                 : List.of(
@@ -76,7 +76,7 @@ record SystemdService(
                                 + System.getProperty("user.name"));
     }
 
-    /** Every user can read a unit, so the variables go to a private file. */
+    /** Writes the environment to a private file, because every user can read the unit. */
     private static void writeEnvironment(Spec spec) throws IOException {
         var file = spec.environmentFile();
         Files.deleteIfExists(file);
@@ -141,7 +141,7 @@ record SystemdService(
         return text.toString().replace("%", "%%");
     }
 
-    /** See systemd.service(5), "Command lines". */
+    /** Quotes a command as described in systemd.service(5), "Command lines". */
     private static String commandLine(List<String> command) {
         return command.stream()
                 .map(word ->

@@ -29,7 +29,10 @@ public final class UserDirectories {
         return of("XDG_CONFIG_HOME", ".config");
     }
 
-    /** The specification says to ignore relative paths. */
+    /**
+     * Returns the variable's path, or the fallback if it is unset or relative, as the specification
+     * requires.
+     */
     private static Path of(String variable, String fallback) {
         var path = Path.of(System.getenv().getOrDefault(variable, ""));
         return path.isAbsolute() ? path : home().resolve(fallback);

@@ -1,5 +1,5 @@
 /**
- * The port to the operating system. Every system call, kernel file and service manager that the CLI
+ * The operating system abstraction. Every system call, kernel file and service manager that the CLI
  * uses is behind {@link dev.kaptan.cli.platform.Platform}.
  */
 @NullMarked

@@ -31,7 +31,7 @@ public final class ApiServerRelay implements AutoCloseable {
     private final Thread accepting;
     private final Thread probing;
 
-    /** The server that most recently accepted a connection comes first. */
+    /** The API servers, starting with the one that most recently accepted a connection. */
     private volatile List<URI> servers;
 
     private ApiServerRelay(List<URI> servers, ServerSocket listening, Duration period) {
@@ -164,7 +164,7 @@ public final class ApiServerRelay implements AutoCloseable {
         listening.close();
         probing.interrupt();
         accepting.interrupt();
-        // a closed socket keeps listening until the thread has returned from accept()
+        // Wait for the thread, because a closed socket keeps listening until accept() returns.
         RelayedConnection.join(accepting);
         links.forEach(RelayedConnection::close);
     }

@@ -28,7 +28,7 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
                 });
     }
 
-    /** Supports half-close: one side may finish sending while the other continues. */
+    /** Copies one direction and then half-closes, so that the other direction can continue. */
     private void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());

@@ -23,7 +23,7 @@ public final class StopSignal {
     private volatile Duration timeout = STOP_TIMEOUT;
     private @Nullable Thread waiting;
 
-    /** Idempotent. */
+    /** Sends the signal and interrupts the running task. Idempotent. */
     public synchronized void send() {
         sent.countDown();
         if (waiting != null) {
@@ -42,7 +42,7 @@ public final class StopSignal {
 
     /**
      * Sends the signal on SIGTERM or SIGINT. The JVM exits once its shutdown hooks finish, so the
-     * hook waits for {@link #stopped}.
+     * hook waits for {@link #markStopped}.
      */
     public void installShutdownHook() {
         Runtime.getRuntime()

@@ -38,7 +38,7 @@ record SkippedObject(String component, String object, String message) {
         return of(events);
     }
 
-    /** Only the newest Event per component and object counts. */
+    /** Returns the skipped objects according to the newest Event per component and object. */
     static List<SkippedObject> of(List<Event> events) {
         Map<String, Event> newest = new HashMap<>();
         for (var event : events) {

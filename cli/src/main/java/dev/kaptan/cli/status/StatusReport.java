@@ -87,7 +87,7 @@ public record StatusReport(
         }
     }
 
-    /** A NotReady node does not make the cluster unhealthy. */
+    /** Returns whether the API server and the store are healthy; nodes are not considered. */
     public boolean healthy() {
         return apiState.equals(OK) && storeProblem.isEmpty() && new StoreReport(members).healthy();
     }

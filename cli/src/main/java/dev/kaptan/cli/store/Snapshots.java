@@ -87,9 +87,8 @@ public record Snapshots(Path dataDirectory) {
         FileTrees.delete(unfinished);
         Files.createDirectories(unfinished);
         var summary = source.take(unfinished.resolve(STATE));
-        if (Files.exists(
-                keys().path())) { // copy the keys after the state, which may use a key that was
-            // just added
+        // Copy the keys after the state, which may use a key that was just added.
+        if (Files.exists(keys().path())) {
             Files.copy(keys().path(), unfinished.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
         }
         if (Files.exists(place)) {
@@ -176,8 +175,7 @@ public record Snapshots(Path dataDirectory) {
     }
 
     /**
-     * Restores keys that were removed since the snapshot. Current keys are kept for the replaced
-     * store.
+     * Adds the snapshot's encryption keys that have since been removed. The current keys are kept.
      */
     private void restoreKeys(String name, MvccStore snapshot) throws IOException {
         var saved = directory(name).resolve(KEYS);

@@ -45,7 +45,8 @@ final class StoreMemberJoin {
             try {
                 var known = find(store.list());
                 if (known != null && known.hasStarted() && !hasData) {
-                    // The member ran on this host before a reset and has lost its Raft state.
+                    // Remove the stale member: it ran on this host before a reset and has lost its
+                    // Raft state.
                     store.remove(known.id());
                     known = null;
                 }
@@ -55,8 +56,8 @@ final class StoreMemberJoin {
                 return initialCluster(store.list());
             } catch (MembershipRequestException rejected) {
                 if (hasData) {
-                    // The member may already be a voter that the others need for a quorum. Its data
-                    // lists the other members.
+                    // Start anyway: the others may need this member for a quorum, and its data
+                    // lists them.
                     return initialCluster(List.of());
                 }
                 if (System.nanoTime() > end) {

@@ -82,8 +82,8 @@ public final class StoreStarter {
     }
 
     /**
-     * As in etcd, member addresses are stored in the members' data, not only in their
-     * configuration.
+     * Fails if the ports have changed, because the members' addresses are stored in their data, as
+     * in etcd.
      */
     private void requireSamePorts(int members) {
         int recorded = size.recordedPort();
@@ -109,8 +109,8 @@ public final class StoreStarter {
     }
 
     /**
-     * Saves the count first, because the first member alone may have no quorum after an interrupted
-     * scale-up.
+     * Saves the member count and port before a scale-up, because an interrupted one may leave the
+     * first member without a quorum.
      */
     private void saveMemberCount() {
         var file = new ConfigFile(options.dataDirectory());

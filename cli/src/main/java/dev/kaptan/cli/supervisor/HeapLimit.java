@@ -5,9 +5,7 @@ public final class HeapLimit {
 
     private static final long MINIMUM = 512L << 20;
 
-    /**
-     * Above this, a full collection with the serial collector takes longer than client timeouts.
-     */
+    /** The upper bound; with a larger heap, a full serial collection exceeds client timeouts. */
     private static final long MAXIMUM = 8L << 30;
 
     private static final long SERVICES = 320L << 20;

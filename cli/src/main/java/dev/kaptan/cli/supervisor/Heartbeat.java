@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The cluster's side of the liveness check: reports each healthy period to the supervisor. */
+/** Sends periodic heartbeats to the supervisor while the cluster's JVM is healthy. */
 public final class Heartbeat implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);
@@ -44,7 +44,10 @@ public final class Heartbeat implements AutoCloseable {
         void close();
     }
 
-    /** Until the result is closed, the process is healthy only while the probe returns true. */
+    /**
+     * Registers a probe that must return true for the process to be healthy, until the registration
+     * is closed.
+     */
     public Registration registerProbe(BooleanSupplier check) {
         probe = check;
         return () -> probe = () -> true;

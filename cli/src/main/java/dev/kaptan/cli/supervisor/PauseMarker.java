@@ -15,7 +15,7 @@ public record PauseMarker(DataDirectoryLayout layout) {
         return Files.exists(layout.paused());
     }
 
-    /** Whether this process is the one that was paused. Earlier builds left the file empty. */
+    /** Returns whether the marker names this process, or is empty as in earlier builds. */
     public boolean isPaused(ProcessHandle process) {
         try {
             var pid = Files.readString(layout.paused());

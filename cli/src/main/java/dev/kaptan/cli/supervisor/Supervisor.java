@@ -159,8 +159,8 @@ final class Supervisor {
     }
 
     /**
-     * Counts periods instead of comparing clocks, so that a suspended host does not count as a
-     * failure.
+     * Waits for the child's exit and checks its heartbeats. Counts periods, not clock time, so that
+     * a host suspend is no failure.
      */
     private ChildExit watch(Process process) throws InterruptedException {
         long lastBeat = 0;

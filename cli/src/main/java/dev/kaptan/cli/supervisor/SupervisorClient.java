@@ -23,7 +23,7 @@ public record SupervisorClient(DataDirectoryLayout layout) {
      */
     public record Ready(String message, boolean servicesWork) {}
 
-    /** Returns null if no supervisor runs. */
+    /** Returns the status, or null if no supervisor is running. */
     public @Nullable Status status() {
         var fields = call(_ -> {}, "status");
         return fields == null

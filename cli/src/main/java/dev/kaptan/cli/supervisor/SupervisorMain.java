@@ -39,7 +39,7 @@ public record SupervisorMain(
         List<String> jvm,
         boolean foreground) {
 
-    /** The last output of a background supervisor: its control socket accepts requests. */
+    /** The line that a background supervisor prints once its control socket accepts requests. */
     public static final String LISTENING = "supervisor: listening";
 
     /**
@@ -126,7 +126,9 @@ public record SupervisorMain(
         }
     }
 
-    /** An invalid edit of the saved options fails this restart, not the supervisor. */
+    /**
+     * Builds the child for a restart; invalid saved options fail the restart, not the supervisor.
+     */
     private ProcessBuilder childForRestart() throws IOException {
         try {
             return child(true);
@@ -155,7 +157,8 @@ public record SupervisorMain(
     }
 
     /**
-     * Returns the settings that the JVM needs before it starts: flags, else saved, else variables.
+     * Resolves the heap size and log format from the flags, then the saved options, then the
+     * environment.
      */
     private ClusterConfig processSettings(List<String> given) throws IOException {
         var config = new ConfigFile(dataDirectory).read();
@@ -194,7 +197,9 @@ public record SupervisorMain(
         return new DataDirectoryLayout(dataDirectory);
     }
 
-    /** A full disk must not prevent a restart. */
+    /**
+     * Logs a line, falling back to standard error so that a full disk does not prevent a restart.
+     */
     private void log(String message) {
         var line =
                 "%s supervisor: %s%n"

@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * What the supervisor knows about its cluster. Handles the requests of {@link SupervisorClient}.
- */
+/** The supervisor's state of its cluster. Handles the requests of {@link SupervisorClient}. */
 final class SupervisorState implements ControlServer.Handler {
 
     private static final int MAX_STEPS = 10_000;
@@ -56,7 +54,10 @@ final class SupervisorState implements ControlServer.Handler {
                 restarts.lastReason());
     }
 
-    /** Writes to the client outside the lock: a client that does not read must not block others. */
+    /**
+     * Streams progress until the cluster is ready, outside the lock so that a slow client blocks no
+     * other.
+     */
     private List<String> awaitReady(Consumer<String> progress) throws InterruptedException {
         for (int sent = 0; ; sent++) {
             String step;

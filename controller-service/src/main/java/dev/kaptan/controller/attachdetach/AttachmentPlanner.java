@@ -112,7 +112,10 @@ final class AttachmentPlanner {
         }
     }
 
-    /** Pods that share a claim are in the same namespace, so the message may list their names. */
+    /**
+     * Returns the Multi-Attach message. It may name other Pods, because they are in the same
+     * namespace.
+     */
     private String multiAttachReason(String node) {
         var others =
                 view.users().entrySet().stream()

@@ -57,7 +57,7 @@ record VolumeAttachState(
         return attachRequired && users.containsKey(node) && found != null && isManaged(found);
     }
 
-    /** Some node agents attach volumes themselves, or support no attachable volumes. */
+    /** Returns whether the Node's annotation delegates attach and detach to this controller. */
     private static boolean isManaged(Node node) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
         return annotations != null && "true".equals(annotations.get(CsiVolumeNames.MANAGED));
@@ -70,7 +70,7 @@ record VolumeAttachState(
                         .anyMatch(each -> each.getName().equals(name()));
     }
 
-    /** A manually created Node may have no status. */
+    /** Returns the status; an empty one for a manually created Node without status. */
     static NodeStatus status(Node node) {
         return node.getStatus() == null ? new NodeStatus() : node.getStatus();
     }

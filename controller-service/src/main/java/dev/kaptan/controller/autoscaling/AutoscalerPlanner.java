@@ -29,7 +29,7 @@ final class AutoscalerPlanner {
     private final ScaleTarget target;
     private final SyncTime now;
 
-    /** By type, in upstream's order, which is the order in which they are first set. */
+    /** The conditions by type, in the order in which they are first set, as upstream. */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     private final List<WarningEvent> warnings = new ArrayList<>();
@@ -153,7 +153,10 @@ final class AutoscalerPlanner {
                 : known;
     }
 
-    /** Some valid metrics are enough to scale up, but all must be valid to scale down. */
+    /**
+     * Keeps the replica count and reports the first metric failure. Scaling up needs one valid
+     * metric; scaling down needs all.
+     */
     private ScalingDecision metricsFailed(
             ReplicaProposal.@Nullable Failed first, int failures, int metrics) {
         if (first != null) {

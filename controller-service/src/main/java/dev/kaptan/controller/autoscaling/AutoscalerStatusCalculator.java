@@ -46,7 +46,7 @@ final class AutoscalerStatusCalculator {
         return status == null ? new HorizontalPodAutoscalerStatus() : status;
     }
 
-    /** Keeps the conditions that this sync did not set. */
+    /** Merges the desired conditions into the existing ones. */
     static List<HorizontalPodAutoscalerCondition> conditions(
             HorizontalPodAutoscaler autoscaler,
             List<ScalingDecision.Condition> desired,

@@ -131,7 +131,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     }
 
     /**
-     * Shared Pods only invalidate the metrics; as upstream, the replica limits are still enforced.
+     * Scales unless another autoscaler has the same target or Pods. As upstream, shared Pods do not
+     * prevent enforcing the replica limits.
      */
     private ReconcileResult reconcileUnlessAmbiguous(
             HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)

@@ -28,7 +28,7 @@ interface MetricsClient {
             @Nullable LabelSelector metricSelector)
             throws MetricException;
 
-    /** Returns a custom metric of any other object. */
+    /** Returns a custom metric that describes one object. */
     long objectMetric(
             String namespace,
             CrossVersionObjectReference object,

@@ -19,7 +19,7 @@ final class MilliQuantities {
                 .longValue();
     }
 
-    /** Uses the largest unit that leaves no fraction. */
+    /** Converts milli-units to a quantity, in the largest unit that leaves no fraction. */
     static Quantity ofMilli(long milli) {
         int unit = 0;
         while (milli != 0 && milli % 1000 == 0 && unit < UNITS.length - 1) {

@@ -29,8 +29,8 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
     }
 
     /**
-     * Calculates by utilization of requests, truncated to a whole percentage first, as upstream
-     * does.
+     * Computes replicas for a utilization target, truncating to a whole percentage first, as
+     * upstream does.
      */
     ReplicaRecommendation byUtilization(
             Map<String, PodMetric> metrics,
@@ -69,7 +69,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return new Usage((double) utilization / percent, used / known, utilization);
     }
 
-    /** Calculates by the average of a value across Pods. */
+    /** Computes replicas for an AverageValue target of a per-Pod metric. */
     ReplicaRecommendation byAverage(Map<String, PodMetric> metrics, long desired, boolean isCpu)
             throws MetricException {
         var left = new HashMap<>(metrics);
@@ -150,7 +150,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return new ReplicaRecommendation(replicas, usage.average(), usage.utilization());
     }
 
-    /** Calculates by a total value that is spread across the ready Pods. */
+    /** Computes replicas for a Value target of an object or external metric. */
     ReplicaRecommendation byValue(long usage, long desired) throws MetricException {
         double ratio = (double) usage / desired;
         if (target.replicas() == 0) {
@@ -171,7 +171,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return PodState.isReady(pod) && PodState.phase(pod).equals("Running");
     }
 
-    /** Calculates by a total value with a target per Pod. */
+    /** Computes replicas for an AverageValue target of an object or external metric. */
     ReplicaRecommendation byAverageValue(long usage, long share) {
         int present = target.statusReplicas();
         double ratio = usage / ((double) share * present);

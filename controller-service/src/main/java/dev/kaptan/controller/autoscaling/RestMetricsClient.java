@@ -68,7 +68,7 @@ final class RestMetricsClient implements MetricsClient {
         return samples;
     }
 
-    /** Returns null if the usage of any of the Pod's containers is unknown. */
+    /** Returns the Pod's usage, or null if that of any container is unknown. */
     private static @Nullable Long podUsage(
             String namespace, PodUsage pod, String resource, @Nullable String container)
             throws MetricException {
@@ -164,7 +164,7 @@ final class RestMetricsClient implements MetricsClient {
         }
     }
 
-    /** Uses the newest API version that is served. */
+    /** Reads custom metrics from the newest API version that is served. */
     private List<MetricDocuments.Value> custom(String path) throws MetricException {
         MetricException newest = null;
         for (var base : CUSTOM) {

@@ -22,7 +22,7 @@ final class ScaleClient {
         return client.read(path(namespace, target), "application/json", Scale.class);
     }
 
-    /** Fails if the workload has changed since the scale was read. */
+    /** Updates the scale; fails if the workload has changed since the scale was read. */
     void put(String namespace, CrossVersionObjectReference target, Scale scale)
             throws InterruptedException {
         client.exchange("PUT", path(namespace, target), client.json(scale));

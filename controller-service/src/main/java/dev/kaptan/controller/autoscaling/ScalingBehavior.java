@@ -33,7 +33,8 @@ sealed interface ScalingBehavior {
         @Override
         public LimitedReplicas stabilize(
                 int desired, int current, ScalingHistory history, Instant now) {
-            // Unlike with a behavior, a recommendation exactly as old as the window still counts.
+            // Unlike ConfiguredBehavior, include a recommendation that is exactly as old as the
+            // window.
             var begin = now.minus(DEFAULT_DOWNSCALE_WINDOW).minusNanos(1);
             int highest =
                     Stream.concat(Stream.of(desired), history.recommendedAfter(begin))

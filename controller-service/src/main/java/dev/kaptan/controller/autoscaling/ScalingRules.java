@@ -83,7 +83,7 @@ record ScalingRules(Duration window, String selectPolicy, List<HPAScalingPolicy>
                 : start - policy.getValue();
     }
 
-    /** Each policy is relative to the replica count at the start of its period. */
+    /** Returns each policy's replica limit, relative to the count at the start of its period. */
     private IntStream sizes(
             int current, ScalingHistory history, Instant now, PolicyFunction policyFunction) {
         if (selectPolicy.equals("Disabled")) {

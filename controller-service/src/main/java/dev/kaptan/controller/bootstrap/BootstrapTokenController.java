@@ -20,12 +20,15 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 
-/** The counterpart of upstream's {@code bootstrapsigner} and {@code tokencleaner}. */
+/**
+ * Signs {@code cluster-info} and deletes expired tokens, like upstream's {@code bootstrapsigner}
+ * and {@code tokencleaner}.
+ */
 public final class BootstrapTokenController implements ControlLoop {
 
     private static final String INFO = "cluster-info";
 
-    /** The informers cache only what these controllers need, not all Secrets and ConfigMaps. */
+    /** Selects only bootstrap token Secrets, so that the informer does not cache all Secrets. */
     private static final WatchedResource<Secret> TOKENS =
             new WatchedResource<>(
                     Secret.class,

@@ -124,7 +124,7 @@ enum BuiltInSigner {
         return user != null && user.startsWith(NODE_USER);
     }
 
-    /** The key encipherment usage is optional, because only RSA keys support it. */
+    /** Validates the usages. Key encipherment is optional, because only RSA keys support it. */
     private static String validateUsages(List<String> usages, String purpose) {
         Set<String> given = new HashSet<>(usages);
         boolean right =

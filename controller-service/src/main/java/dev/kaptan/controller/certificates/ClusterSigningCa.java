@@ -46,7 +46,9 @@ public record ClusterSigningCa(
     /** Allows for client clocks that are slightly behind. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
 
-    /** For certificates shorter than this, backdating the start does not move the expiry. */
+    /**
+     * Certificates shorter than this expire their full duration after signing, despite backdating.
+     */
     private static final Duration SHORT_LIVED = Duration.ofHours(8);
 
     private static final Duration MIN_DURATION = Duration.ofMinutes(10);

@@ -86,7 +86,9 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
         return Stream.of(nodes, services, apiServer()).flatMap(each -> each);
     }
 
-    /** Pods can also resolve a Service by its short name. */
+    /**
+     * Returns the Service's addresses and names, including the short names that Pods can resolve.
+     */
     private static Stream<String> serviceNames(Service service) {
         var name = service.getMetadata().getName();
         return Stream.concat(

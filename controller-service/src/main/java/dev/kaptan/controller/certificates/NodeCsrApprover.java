@@ -46,7 +46,7 @@ record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
         if (own && isAuthorized(request, "selfnodeclient")) {
             return approve(client, request, SELF_CLIENT_MESSAGE);
         }
-        // The permission may be granted later.
+        // Retry if unauthorized, because the permission may be granted later.
         return isAuthorized(request, "nodeclient")
                 ? approve(client, request, CLIENT_MESSAGE)
                 : ReconcileResult.retry();

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The CRDs of one API group that ship with the cluster. An existing CRD, of any release, is left
- * unchanged.
+ * Installs the CRDs of one API group that ship with the cluster. An existing CRD, of any release,
+ * is left unchanged.
  */
 public final class BundledCrds {
 

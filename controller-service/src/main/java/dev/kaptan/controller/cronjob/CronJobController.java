@@ -98,8 +98,8 @@ public final class CronJobController implements ControlLoop {
     }
 
     /**
-     * The informer cache may not have the most recently created Job yet, so missing Jobs are read
-     * from the API server.
+     * Returns the CronJob's Jobs, reading active ones that the informer cache lacks from the API
+     * server.
      */
     private List<Job> jobsOf(CronJob cronJob) {
         var known =
@@ -150,7 +150,7 @@ public final class CronJobController implements ControlLoop {
         }
     }
 
-    /** Returns null if a Job with another owner already has the name. */
+    /** Creates the Job; returns null if a Job with another owner has the name. */
     private @Nullable Job create(CronJob cronJob, Job job) {
         try {
             var created = context.client().resource(job).create();

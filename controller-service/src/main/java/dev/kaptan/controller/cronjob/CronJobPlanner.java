@@ -89,7 +89,7 @@ final class CronJobPlanner {
                 next == null ? null : Duration.between(now, next));
     }
 
-    /** For example February 31. The message matches upstream's. */
+    /** Warns, with upstream's message, of a schedule that is never due, such as February 31. */
     private void warnNeverDue() {
         addEvent(
                 false,

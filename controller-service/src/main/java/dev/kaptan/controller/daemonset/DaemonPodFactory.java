@@ -66,7 +66,7 @@ final class DaemonPodFactory {
                 .orElse(null);
     }
 
-    /** Keeps every node selector term of the template, restricted to this Node. */
+    /** Returns the template's affinity with every node selector term restricted to this Node. */
     private static Affinity pinned(@Nullable Affinity affinity, String node) {
         var field = new NodeSelectorRequirement(NAME, "In", List.of(node));
         var terms = new ArrayList<NodeSelectorTerm>();
@@ -91,7 +91,7 @@ final class DaemonPodFactory {
                 .build();
     }
 
-    /** Daemon Pods tolerate Node conditions, and start on cordoned Nodes. */
+    /** Returns the template's tolerations plus those for Node conditions and cordoned Nodes. */
     static List<Toleration> tolerations(PodSpec template) {
         var tolerations = new ArrayList<>(template.getTolerations());
         add(tolerations, "not-ready", "NoExecute");

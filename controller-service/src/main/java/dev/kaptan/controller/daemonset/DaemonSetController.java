@@ -205,7 +205,10 @@ public final class DaemonSetController implements ControlLoop {
         history.truncate(known, live, limit == null ? 10 : limit);
     }
 
-    /** Heartbeats update Nodes constantly, but the fields that affect DaemonSets rarely change. */
+    /**
+     * Enqueues all DaemonSets on Node changes, except updates that leave the labels and spec
+     * unchanged.
+     */
     private final class NodeHandler implements InformerEventHandler<Node> {
         @Override
         public void added(Node node) {

@@ -20,7 +20,6 @@ record DaemonSetPlan(List<Pod> delete, List<String> createOn) {
         return delete.isEmpty() && createOn.isEmpty();
     }
 
-    /** Builds a plan. */
     static final class Builder {
         final List<Pod> delete = new ArrayList<>();
         final List<String> createOn = new ArrayList<>();

@@ -34,7 +34,10 @@ final class DaemonSetRollingUpdate {
                 .toList();
     }
 
-    /** An unavailable old Pod is deleted immediately, and counts against the limit. */
+    /**
+     * Deletes old Pods within {@code maxUnavailable}; unavailable ones are deleted immediately and
+     * count against it.
+     */
     private void replace() {
         int unavailable = 0;
         var candidates = new ArrayList<Pod>();
@@ -57,7 +60,10 @@ final class DaemonSetRollingUpdate {
                 .forEach(draft.delete::add);
     }
 
-    /** An unavailable old Pod gets its replacement immediately, beyond the surge limit. */
+    /**
+     * Creates new Pods within {@code maxSurge}; an unavailable old Pod gets its replacement
+     * regardless of the limit.
+     */
     private void surge() {
         int surging = 0;
         var candidates = new ArrayList<String>();
@@ -80,8 +86,8 @@ final class DaemonSetRollingUpdate {
     }
 
     /**
-     * No replacement can start on a Node whose taint blocks new Pods. As upstream, the old Pod
-     * there is deleted when it is unavailable, or when enough other Pods are available.
+     * Deletes old Pods on Nodes whose taint blocks a replacement, if they are unavailable or enough
+     * other Pods are available, as upstream does.
      */
     private void deleteOldOnTaintedNodes() {
         var old =

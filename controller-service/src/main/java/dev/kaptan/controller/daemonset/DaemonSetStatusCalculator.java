@@ -50,7 +50,7 @@ final class DaemonSetStatusCalculator {
                 .build();
     }
 
-    /** Upstream omits these fields when they are 0. */
+    /** Returns null for 0, because upstream omits these fields when they are 0. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

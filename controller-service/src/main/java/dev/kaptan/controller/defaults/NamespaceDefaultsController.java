@@ -98,7 +98,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         try {
             client.resource(object).create();
         } catch (KubernetesClientException rejected) {
-            // It already exists, and the informer cache is behind.
+            // Ignore a conflict: the object exists, and the informer cache is behind.
             if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw rejected;
             }

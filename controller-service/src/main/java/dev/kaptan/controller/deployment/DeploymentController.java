@@ -124,7 +124,10 @@ public final class DeploymentController implements ControlLoop {
         }
     }
 
-    /** Only the Recreate strategy waits for individual Pods, and only for their deletion. */
+    /**
+     * Enqueues the Pod's Deployment, because the Recreate strategy waits for old Pods to be
+     * deleted.
+     */
     private void onPodDeleted(Pod last) {
         var namespace = last.getMetadata().getNamespace();
         var owner = OwnerReferences.controllerOf(last);

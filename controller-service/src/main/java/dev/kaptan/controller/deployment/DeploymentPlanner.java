@@ -61,7 +61,7 @@ final class DeploymentPlanner {
             var refreshed = NewReplicaSets.refresh(deploymentSnapshot, newest);
             return refreshed == null ? List.of() : List.of(new DeploymentStep.Update(refreshed));
         }
-        // Recreate creates the new ReplicaSet itself, once the last old Pod is gone.
+        // The Recreate strategy creates the new ReplicaSet itself, once the last old Pod is gone.
         return deploymentSnapshot.paused()
                         || !RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())
                 ? List.of()
@@ -89,8 +89,8 @@ final class DeploymentPlanner {
     }
 
     /**
-     * Adds the revision and status updates, which describe the observed state rather than the
-     * effect of the steps.
+     * Completes the plan with the revision and status updates; the status shows the state before
+     * the steps.
      */
     private DeploymentPlan finish(List<DeploymentStep> steps, boolean conditions) {
         var before = DeploymentStatusCalculator.currentStatus(deploymentSnapshot);

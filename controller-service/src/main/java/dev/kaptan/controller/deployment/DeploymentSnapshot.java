@@ -37,7 +37,7 @@ record DeploymentSnapshot(
     }
 
     /**
-     * Builds a snapshot. The current ReplicaSet is the oldest owned one whose template matches the
+     * Builds a snapshot. {@code newest} is the oldest owned ReplicaSet whose template matches the
      * Deployment's.
      */
     static DeploymentSnapshot of(

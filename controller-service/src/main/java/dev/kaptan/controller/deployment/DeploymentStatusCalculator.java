@@ -81,7 +81,7 @@ final class DeploymentStatusCalculator {
         return !normalized(before).equals(normalized(after));
     }
 
-    /** Zero and absent are equivalent on the wire. */
+    /** Returns the fields to compare, treating absent as zero. */
     private static List<Object> normalized(DeploymentStatus status) {
         return List.of(
                 status.getObservedGeneration() == null ? 0L : status.getObservedGeneration(),

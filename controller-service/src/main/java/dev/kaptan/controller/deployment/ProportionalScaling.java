@@ -92,8 +92,8 @@ final class ProportionalScaling {
     }
 
     /**
-     * Rounding favors the largest ReplicaSet. Among equals, the newer one grows first and the older
-     * one shrinks first.
+     * Orders ReplicaSets largest first. Among equals, the newer one grows first and the older one
+     * shrinks first.
      */
     private static Comparator<ReplicaSet> largestFirst(int toAdd) {
         var byAge =

@@ -40,8 +40,8 @@ final class RollingUpdateStrategy {
     }
 
     /**
-     * Waits until every ReplicaSet has observed its latest spec. Otherwise a stale available count
-     * could cause more Pods to be removed than allowed.
+     * Scales down the old ReplicaSets once all have observed their spec, because a stale available
+     * count could remove too many Pods.
      */
     private List<DeploymentStep> scaleOlder() {
         if (!deploymentSnapshot.all().stream().allMatch(DeploymentSnapshot::isObserved)) {
@@ -63,7 +63,7 @@ final class RollingUpdateStrategy {
         return steps(desired);
     }
 
-    /** Unhealthy Pods are replaced first, because removing them does not reduce availability. */
+    /** Removes unhealthy Pods first, because that does not reduce availability. */
     private void scaleDownUnhealthy(Map<String, Integer> desired, int removable) {
         int left = removable;
         for (var set : deploymentSnapshot.older()) {

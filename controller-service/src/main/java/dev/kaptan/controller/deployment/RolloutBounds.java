@@ -27,7 +27,7 @@ record RolloutBounds(int surge, int unavailable) {
         int unavailable =
                 scaled(rolling == null ? null : rolling.getMaxUnavailable(), replicas, false);
         if (surge == 0 && unavailable == 0) {
-            // For a small replica count both percentages may round to zero, which would block the
+            // Allow one unavailable Pod if both limits round to zero, which would block the
             // rollout.
             unavailable = 1;
         }
@@ -44,8 +44,8 @@ record RolloutBounds(int surge, int unavailable) {
     }
 
     /**
-     * Surge rounds up and unavailability rounds down, so availability never drops more than
-     * specified.
+     * Resolves a count or percentage (default 25%), rounding up for maxSurge and down for
+     * maxUnavailable.
      */
     static int scaled(@Nullable IntOrString value, int of, boolean up) {
         return IntOrPercent.of(value == null ? new IntOrString("25%") : value, of, up);

@@ -153,7 +153,10 @@ final class RolloutProgress {
         }
     }
 
-    /** A failure of the newest ReplicaSet takes precedence over those of old ones. */
+    /**
+     * Returns the ReplicaFailure condition, preferring that of the newest ReplicaSet; null if there
+     * is none.
+     */
     private @Nullable ReplicaSetCondition failure() {
         for (var set : deploymentSnapshot.all().reversed()) {
             if (set.getStatus() == null) {

@@ -54,8 +54,8 @@ public final class NodeDirectoryClient {
      */
     public @Nullable String populate(DirectoryHandle volume, DataSource dataSource)
             throws InterruptedException {
-        // Uses a separate path, because older agents would create an empty directory for the
-        // volume's own path.
+        // Use a separate URL, because older agents would ignore the source and create an empty
+        // directory.
         var from = dataSource.snapshot() ? "/content?snapshot=" : "/content?volume=";
         var response = send("PUT", VOLUMES, volume, from + dataSource.directory().name());
         return isReady(response, volume) ? String.valueOf(response.get("path")) : null;
@@ -94,7 +94,10 @@ public final class NodeDirectoryClient {
         var response = send("DELETE", SNAPSHOTS, snapshot, "");
     }
 
-    /** An agent without copy support creates an empty directory and omits this field. */
+    /**
+     * Returns the {@code ready} field; fails if it is absent, as from an agent that cannot copy
+     * volumes.
+     */
     private static boolean isReady(Map<?, ?> response, DirectoryHandle directory) {
         if (response.get("ready") instanceof Boolean ready) {
             return ready;

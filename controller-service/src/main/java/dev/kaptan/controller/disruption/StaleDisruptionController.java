@@ -70,8 +70,8 @@ public final class StaleDisruptionController implements ControlLoop {
     }
 
     /**
-     * Returns the condition if the Pod is still active. Ignores the kubelet's, because it
-     * terminates Pods without deleting them.
+     * Returns the DisruptionTarget condition of an active Pod, unless the kubelet set it: the
+     * kubelet terminates Pods without deleting them.
      */
     private static @Nullable PodCondition pendingDisruption(Pod pod) {
         var condition = PodState.condition(pod, DisruptionTargetCondition.TYPE);

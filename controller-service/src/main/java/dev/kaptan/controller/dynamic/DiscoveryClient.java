@@ -44,8 +44,8 @@ public final class DiscoveryClient {
     }
 
     /**
-     * Checks the kind, so that an unexpected document is not mistaken for an empty list of
-     * resources.
+     * Reads a discovery document and checks its kind, so that another response is not taken for an
+     * empty list.
      */
     private DiscoveryDocument document(String path) throws InterruptedException {
         var document = client.read(path, DiscoveryDocument.ACCEPT, DiscoveryDocument.class);

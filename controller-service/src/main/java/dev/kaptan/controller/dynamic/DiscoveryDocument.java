@@ -72,7 +72,7 @@ record DiscoveryDocument(String kind, List<Group> items) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ResponseKind(String kind) {}
 
-    /** Empty lists are omitted from the document. */
+    /** Returns an empty list for one that the document omits. */
     private static <T> List<T> listed(@Nullable List<T> list) {
         return list == null ? List.of() : List.copyOf(list);
     }

@@ -75,7 +75,10 @@ public final class EndpointSliceMirroringController implements ControlLoop {
         return selector == null || selector.isEmpty();
     }
 
-    /** Legacy leader election records are not real endpoints. */
+    /**
+     * Skips Endpoints that are terminating, have the skip-mirror label or are leader election
+     * locks.
+     */
     private static boolean shouldMirror(Endpoints endpoints) {
         var labels = endpoints.getMetadata().getLabels();
         var annotations = endpoints.getMetadata().getAnnotations();

@@ -93,7 +93,7 @@ final class EndpointSliceMirroringPlanner {
                 .build();
     }
 
-    /** Identical subsets, which the API allows, share one slice. */
+    /** Builds the slices for the subsets; identical subsets share one slice. */
     private static Set<EndpointSlice> slices(Endpoints endpoints) {
         var slices = new LinkedHashSet<EndpointSlice>();
         for (var subset : endpoints.getSubsets()) {

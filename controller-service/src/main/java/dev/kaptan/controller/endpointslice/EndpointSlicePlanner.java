@@ -94,8 +94,8 @@ final class EndpointSlicePlanner {
     }
 
     /**
-     * A Service without endpoints keeps one empty slice, which distinguishes it from one that is
-     * not synced yet.
+     * Keeps one empty slice for a Service without endpoints, to distinguish it from one that is not
+     * synced yet.
      */
     private void keepPlaceholder() {
         if (deleted.size() == 1 && isPlaceholder(deleted.getFirst())) {
@@ -111,7 +111,7 @@ final class EndpointSlicePlanner {
                 && template.hasLabels(slice);
     }
 
-    /** Turns a deletion and a creation into one update, to save a write. */
+    /** Returns the writes, merging each pair of a deletion and a creation into one update. */
     private List<EndpointSliceStep> steps() {
         while (!deleted.isEmpty() && !created.isEmpty()) {
             updated.add(template.replace(deleted.removeFirst(), created.removeLast()));
@@ -175,8 +175,8 @@ final class EndpointSlicePlanner {
     }
 
     /**
-     * Returns the current form of the slice's endpoints that are still desired, and removes them
-     * from the missing ones.
+     * Returns the desired version of each endpoint that stays in the slice, and removes it from
+     * {@code missing}.
      */
     private static List<Endpoint> retainDesired(
             EndpointSlice slice, Map<String, Endpoint> missing) {

@@ -7,9 +7,7 @@ sealed interface EndpointSliceStep {
     /** Creates a slice with a generated name. */
     record Create(EndpointSlice slice) implements EndpointSliceStep {}
 
-    /** Updates a slice. */
     record Update(EndpointSlice slice) implements EndpointSliceStep {}
 
-    /** Deletes a slice. */
     record Delete(EndpointSlice slice) implements EndpointSliceStep {}
 }

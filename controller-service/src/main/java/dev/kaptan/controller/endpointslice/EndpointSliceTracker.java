@@ -59,7 +59,7 @@ final class EndpointSliceTracker {
         return written == null || version(slice) > written;
     }
 
-    /** resourceVersions of one resource can be compared numerically (KEP-5504). */
+    /** Parses the resourceVersion, which is comparable within one resource (KEP-5504). */
     private static long version(EndpointSlice slice) {
         return Long.parseLong(slice.getMetadata().getResourceVersion());
     }

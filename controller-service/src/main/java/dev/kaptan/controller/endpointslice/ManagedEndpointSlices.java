@@ -93,7 +93,9 @@ final class ManagedEndpointSlices {
             }
         }
 
-        /** A changed label may have moved the slice to another Service, or to none. */
+        /**
+         * Enqueues the old and the new Service, because a changed label may have moved the slice.
+         */
         @Override
         public void updated(EndpointSlice before, EndpointSlice after) {
             if (writes.isExternalChange(after)) {

@@ -26,7 +26,7 @@ final class PodEndpoints {
     private PodEndpoints() {}
 
     /**
-     * Returns whether the Pod should be published. A terminating Pod is, because it may still be
+     * Returns whether to publish the Pod; terminating Pods are published, because they may be
      * draining connections.
      */
     static boolean isPublishable(Pod pod) {

@@ -57,8 +57,8 @@ final class GarbageCollectionPlanner {
         }
         boolean awaited = !ownersInState(live, owners, OwnerState.WAITING).isEmpty();
         if (awaited && !dependents.isEmpty()) {
-            // A cycle of foreground deletions would deadlock, so its members stop blocking their
-            // owners.
+            // Clear blockOwnerDeletion if foreground deletions may form a cycle, which would
+            // deadlock.
             boolean cycle = dependents.stream().anyMatch(OwnerGraphNode::isDeletingDependents);
             return new GarbageCollectionStep.Delete(
                     GarbageCollectionStep.PropagationPolicy.FOREGROUND,

@@ -67,8 +67,8 @@ final class GarbageCollector {
     }
 
     /**
-     * The cached object is sufficient, because writes are conditional on its resourceVersion. Only
-     * an owner that is known just from a reference requires a request.
+     * Returns the object from the graph, or from the API server if it is only referenced. Stale
+     * data is safe, because writes are conditional on its resourceVersion.
      */
     private @Nullable OwnerGraphNode cachedOrLive(ObjectIdentity id) throws InterruptedException {
         var cached = graph.find(id.uid());
@@ -114,8 +114,8 @@ final class GarbageCollector {
     }
 
     /**
-     * Sends a request only if the informer caches do not have the owner with the expected name,
-     * kind and namespace.
+     * Returns the owner's state, from the informer caches if they have a matching object, otherwise
+     * from the API server.
      */
     private OwnerState stateOf(ObjectIdentity owner) throws InterruptedException {
         var known = graph.find(owner.uid());

@@ -23,7 +23,7 @@ final class GarbageCollectorClient {
     private final DynamicClient client;
     private final OwnerKindMapper resources;
 
-    /** UIDs are never reused, so one request serves all dependents of a deleted owner. */
+    /** Caches the owners known to be absent, which is safe because UIDs are never reused. */
     private final SequencedSet<ObjectIdentity> absent = new LinkedHashSet<>();
 
     GarbageCollectorClient(DynamicClient client, OwnerKindMapper resources) {

@@ -61,7 +61,10 @@ final class OwnerGraph {
         }
     }
 
-    /** Requeues an owner in foreground deletion whenever a dependent stops blocking it. */
+    /**
+     * Removes the object's old edges, and requeues any owner in foreground deletion that it stops
+     * blocking.
+     */
     private void unlink(
             @Nullable OwnerGraphNode before, @Nullable OwnerGraphNode now, Set<String> work) {
         if (before == null) {

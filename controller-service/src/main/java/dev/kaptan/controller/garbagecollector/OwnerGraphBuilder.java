@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * Upstream's {@code GraphBuilder}.
  */
 final class OwnerGraphBuilder {
-    /** Events are frequent and never own objects. */
+    /** The resources that are not watched: Events are frequent and never own objects. */
     private static final Set<String> IGNORED = Set.of("events");
 
     /** Types that other controllers already cache in full; their informers are reused. */

@@ -42,8 +42,8 @@ final class GatewayApiCrds {
     }
 
     /**
-     * Older Gateway API releases store ReferenceGrants in v1beta1 and know no other version, and
-     * their CRD must be able to replace this one.
+     * Returns the stable and beta versions. ReferenceGrants are stored as v1beta1, so that the CRD
+     * of an older Gateway API release can replace this one.
      */
     private static List<CustomResourceDefinitionVersion> versions(
             CustomResourceDefinitionVersion stable, String kind) {

@@ -118,7 +118,7 @@ public final class GatewayController implements ControlLoop {
         var known = gatewayInformers;
         if (known == null) {
             if (!crds.ensure()) {
-                // retry with backoff: a user may have stopped a CRD from being served
+                // Retry with backoff, because a user may have set a CRD to not served.
                 return ReconcileResult.retry();
             }
             known =
@@ -164,14 +164,14 @@ public final class GatewayController implements ControlLoop {
                         .flatMap(each -> each.getSpec().getListeners().stream())
                         .anyMatch(each -> each.getTls() != null);
         if (secure && !certificates.isSynced()) {
-            // otherwise a missing certificate would appear to exist
+            // Wait for the Secret informer; otherwise a missing certificate would appear valid.
             return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         written &= syncAll(all, now);
         return written ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
-    /** An existing class is never changed. */
+    /** Creates the GatewayClass if it is missing; never changes an existing one. */
     private void ensureClass(GatewayInformers known) {
         if (known.classes().store().get(null, CLASS) == null) {
             var created =
@@ -218,7 +218,7 @@ public final class GatewayController implements ControlLoop {
         return known;
     }
 
-    /** Returns whether all writes succeeded. */
+    /** Syncs all Gateways and routes, and returns whether all writes succeeded. */
     private boolean syncAll(GatewayApiInformers all, String now) {
         var references = all.references();
         var plans = new HashMap<ObjectKey, ResolvedGateway>();
@@ -315,7 +315,7 @@ public final class GatewayController implements ControlLoop {
                 });
     }
 
-    /** A failed write does not block other objects. */
+    /** Runs a write; returns false on failure, so that other objects are still synced. */
     private static boolean tryWrite(HasMetadata object, Runnable write) {
         try {
             write.run();

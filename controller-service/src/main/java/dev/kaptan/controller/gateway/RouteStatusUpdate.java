@@ -85,7 +85,7 @@ record RouteStatusUpdate(
     }
 
     /**
-     * Returns null if there are no entries, because the client omits empty lists but the API
+     * Returns the status, or null if it has no parents: the client omits empty lists, but the API
      * requires one.
      */
     @Nullable HTTPRouteStatus toStatus() {

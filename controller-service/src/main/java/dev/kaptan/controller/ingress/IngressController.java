@@ -100,7 +100,7 @@ public final class IngressController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    /** Does not override a user who edits the class or makes another one the default. */
+    /** Creates the IngressClass if it is missing, as the default unless another class is. */
     private void ensureClass() {
         if (classes.store().get(CLASS_KEY) == null) {
             var created =

@@ -88,9 +88,7 @@ final class CompletionIndexes {
         return merged(other.ranges);
     }
 
-    /**
-     * Linear in the number of ranges, because both lists are sorted and the sort only merges them.
-     */
+    /** Returns the union with more ranges, in linear time because both lists are sorted. */
     private CompletionIndexes merged(List<IndexRange> more) {
         var result = new ArrayList<IndexRange>(ranges.size() + more.size());
         Stream.concat(ranges.stream(), more.stream())

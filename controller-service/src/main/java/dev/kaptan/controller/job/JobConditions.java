@@ -30,8 +30,8 @@ public final class JobConditions {
     }
 
     /**
-     * Returns the conditions with one set, or the same list if nothing changes. A False condition
-     * is never added, only updated.
+     * Returns the conditions with the given one added or updated, or the same list if nothing
+     * changes. A False condition is never added, only updated.
      */
     static List<JobCondition> with(
             List<JobCondition> conditions,

@@ -101,7 +101,10 @@ record JobOutcome(boolean success, String reason, String message) {
         return null;
     }
 
-    /** With {@code restartPolicy: OnFailure}, containers are restarted within their Pod. */
+    /**
+     * Returns whether container restarts under {@code restartPolicy: OnFailure} have reached the
+     * backoff limit.
+     */
     private static boolean restartedTooOften(JobSnapshot state) {
         if (!"OnFailure".equals(state.spec().getTemplate().getSpec().getRestartPolicy())) {
             return false;

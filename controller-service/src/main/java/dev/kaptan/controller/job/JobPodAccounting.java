@@ -91,7 +91,7 @@ final class JobPodAccounting {
                 status, release, release.isEmpty() && succeeded.size() + failed.size() == 0);
     }
 
-    /** Upstream omits these two fields when they are 0. */
+    /** Returns null for 0, because upstream omits these fields when they are 0. */
     private static @Nullable Integer nonZero(Integer count) {
         return count == 0 ? null : count;
     }
@@ -123,7 +123,7 @@ final class JobPodAccounting {
         }
         if (JobSnapshot.succeeded(pod)) {
             if (state.indexed()) {
-                // The index alone ensures that the Pod is counted once.
+                // Record the index instead of the UID; an index is counted only once.
                 indexes.add(PodCompletionIndex.of(pod));
             } else {
                 succeeded.add(uid);

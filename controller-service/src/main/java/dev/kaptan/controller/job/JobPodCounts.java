@@ -90,7 +90,8 @@ record JobPodCounts(
     private static CompletionIndexes failedIndexes(JobSnapshot state) {
         var before = before(state, state.status().getFailedIndexes());
         if (JobOutcome.fromStatus(state) != null) {
-            // Later failures are caused by the Job's own termination.
+            // Ignore failures after the outcome is decided, because terminating the Job causes
+            // them.
             return before;
         }
         var more =

@@ -14,7 +14,7 @@ import java.util.List;
 final class JobPodFactory {
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
 
-    /** Leaves space for the server's five random characters within the limit of 63. */
+    /** Leaves space for the five-character random suffix within the 63-character limit. */
     private static final int MAX_GENERATE_NAME_LENGTH = 58;
 
     private final Job job;
@@ -56,7 +56,7 @@ final class JobPodFactory {
                 .build();
     }
 
-    /** Also records the index's previous failure counts, which are stored nowhere else. */
+    /** Like {@link #withIndex(int)}, with annotations for the index's previous failure counts. */
     Pod withIndex(int index, int failures, int ignored) {
         var indexed =
                 new PodBuilder(withIndex(index))

@@ -7,7 +7,6 @@ import java.util.List;
 
 /** The next action on a Job's Pods. */
 sealed interface JobPodStep {
-    /** Creates these Pods. */
     record Create(List<Pod> pods) implements JobPodStep {
         public Create {
             pods = List.copyOf(pods);
@@ -31,6 +30,5 @@ sealed interface JobPodStep {
     /** Creates no Pods until the backoff has elapsed. */
     record BackOff(Duration left) implements JobPodStep {}
 
-    /** No action is needed. */
     record NoAction() implements JobPodStep {}
 }

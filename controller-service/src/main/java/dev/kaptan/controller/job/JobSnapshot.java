@@ -76,7 +76,7 @@ record JobSnapshot(
         return orDefault(spec().getBackoffLimit(), 6);
     }
 
-    /** Indexed Jobs always have completions; other Jobs may not. */
+    /** Returns {@code completions}, or 0 if unset, which only a non-indexed Job allows. */
     int requiredCompletions() {
         return orDefault(spec().getCompletions(), 0);
     }

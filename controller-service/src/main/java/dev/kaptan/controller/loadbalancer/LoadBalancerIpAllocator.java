@@ -56,7 +56,10 @@ final class LoadBalancerIpAllocator {
         return choose(desired, addressesInUse(service, all, recentlyAssigned));
     }
 
-    /** A Service with a load balancer class belongs to another controller (KEP-1959). */
+    /**
+     * Returns whether this controller manages the Service; one with a loadBalancerClass belongs to
+     * another (KEP-1959).
+     */
     private static boolean isOurs(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null

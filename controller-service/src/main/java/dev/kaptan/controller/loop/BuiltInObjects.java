@@ -9,12 +9,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Recreates the objects that ship with the cluster, such as the default StorageClass. */
+/** Schedules the recreation of deleted built-in objects, such as the default StorageClass. */
 public final class BuiltInObjects {
 
     /**
-     * Gives a user time to replace an object, which requires a delete and a create if fields are
-     * immutable.
+     * The delay before recreation, which lets a user replace an object by deleting and creating it.
      */
     private static final Duration RESTORE_DELAY = Duration.ofSeconds(5);
 

@@ -65,10 +65,8 @@ public final class ParallelWrites implements AutoCloseable {
 
     /** The result of a write. */
     public sealed interface Result<T> {
-        /** The write succeeded. */
         record Succeeded<T>(T value) implements Result<T> {}
 
-        /** The write failed. */
         record Failed<T>(RuntimeException cause) implements Result<T> {}
     }
 }

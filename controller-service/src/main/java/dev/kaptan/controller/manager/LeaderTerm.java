@@ -59,8 +59,8 @@ final class LeaderTerm implements AutoCloseable {
     }
 
     /**
-     * Controllers start only after the informer caches have synced; with partial data they would
-     * delete and recreate objects.
+     * Starts the informers and, once they have synced, the controllers, which must not act on
+     * partial data.
      */
     private void run() {
         informers.start();

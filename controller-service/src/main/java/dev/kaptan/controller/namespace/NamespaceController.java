@@ -25,12 +25,13 @@ public final class NamespaceController implements ControlLoop {
     private static final int WORKERS = 4;
     private static final String FINALIZER = "kubernetes";
 
-    /**
-     * Objects without a grace period are gone as soon as the server's lists reflect the deletion.
-     */
+    /** The requeue delay if the remaining objects are expected to be gone immediately. */
     private static final Duration MIN_REQUEUE_DELAY = Duration.ofMillis(250);
 
-    /** Most Pods terminate long before their grace period ends. */
+    /**
+     * The requeue delay otherwise; short because most Pods terminate well before their grace period
+     * ends.
+     */
     private static final Duration MAX_REQUEUE_DELAY = Duration.ofSeconds(2);
 
     private final ControllerContext context;
@@ -126,7 +127,7 @@ public final class NamespaceController implements ControlLoop {
                 condition.type());
     }
 
-    /** The last finalizer can only be removed through the finalize subresource. */
+    /** Removes the {@code kubernetes} finalizer through the finalize subresource. */
     private void finalizeNamespace(Namespace namespace) throws InterruptedException {
         List<String> others =
                 namespace.getSpec().getFinalizers().stream()

@@ -19,7 +19,7 @@ import java.util.Map;
 final class NamespacedResourcesDeleter {
     private static final String BACKGROUND = "{\"propagationPolicy\":\"Background\"}";
 
-    /** Objects with finalizers depend on other controllers; upstream checks again after 15 s. */
+    /** The estimated wait for objects with finalizers, as upstream. */
     private static final Duration FINALIZERS_WAIT = Duration.ofSeconds(15);
 
     private final DynamicClient client;
@@ -41,7 +41,8 @@ final class NamespacedResourcesDeleter {
                 remove(resource);
             }
         }
-        // KEP-5080: objects that protect or configure a Pod must not be deleted while it runs.
+        // Delete other objects only once all Pods are gone, because they may protect a Pod
+        // (KEP-5080).
         if (remaining.isEmpty() && failures.isEmpty()) {
             for (var resource : found.resources()) {
                 if (resource.namespaced()

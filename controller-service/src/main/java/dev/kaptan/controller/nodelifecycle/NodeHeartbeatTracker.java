@@ -24,7 +24,7 @@ import java.util.Map;
 public final class NodeHeartbeatTracker {
     static final String LEASES = "kube-node-lease";
 
-    /** Nodes renew their Leases every ten seconds, or slightly later when busy. */
+    /** The longest expected time between Lease renewals, which are due every ten seconds. */
     private static final Duration MAX_HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
     private record Heartbeat(@Nullable Object token, Instant seenAt) {}
@@ -91,8 +91,8 @@ public final class NodeHeartbeatTracker {
     }
 
     /**
-     * Records a Node whose status is of unknown age. Standby processes watch only Leases, so a Node
-     * without a Lease counts from now; other Nodes are unaffected.
+     * Starts the grace period now for a Node without a Lease, because the age of its status is
+     * unknown.
      */
     synchronized void observeNode(String node, Instant now) {
         var before = beats.get(node);

@@ -68,7 +68,7 @@ public final class NodeLifecycleController implements ControlLoop {
         controller.close();
     }
 
-    /** Uses a monotonic clock, so that a clock jump does not mark every Node as unreachable. */
+    /** Returns monotonic time, so that a clock jump does not mark every Node as unreachable. */
     private Instant now() {
         return context.controllers().monotonicClock().instant();
     }
@@ -150,8 +150,8 @@ public final class NodeLifecycleController implements ControlLoop {
         }
 
         /**
-         * A status update from the agent also counts as a heartbeat; this controller's own updates
-         * do not.
+         * Returns whether the agent, not this controller, updated the status, which counts as a
+         * heartbeat.
          */
         private static boolean isAgentReport(Node before, Node after) {
             var old = NodeTaints.condition(before, "Ready");

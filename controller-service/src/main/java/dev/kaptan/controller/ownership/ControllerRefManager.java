@@ -32,10 +32,7 @@ public final class ControllerRefManager<T extends HasMetadata> {
 
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
-    /**
-     * A rejected owner reference patch means that the object does not, or no longer, belong to this
-     * owner.
-     */
+    /** The HTTP status of an owner reference patch that no longer applies to the object. */
     private static final int UNPROCESSABLE = 422;
 
     private final KubernetesClient client;
@@ -104,8 +101,8 @@ public final class ControllerRefManager<T extends HasMetadata> {
     }
 
     /**
-     * Reads the owner from the API server, bypassing the informer cache, so that an owner that was
-     * deleted and recreated under the same name does not adopt objects for its old UID.
+     * Returns whether the owner may adopt, reading it from the API server because it may have been
+     * recreated with another UID.
      */
     private boolean canAdopt(HasMetadata owner) {
         var fresh = client.resource(owner).get();

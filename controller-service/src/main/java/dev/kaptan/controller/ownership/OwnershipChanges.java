@@ -24,10 +24,11 @@ record OwnershipChanges<T extends HasMetadata>(List<T> owned, List<T> adopt, Lis
     }
 
     /**
-     * Classifies candidates from the owner's namespace. A terminating owner neither adopts nor
-     * releases.
+     * Classifies candidate objects as owned, to adopt or to release. A terminating owner neither
+     * adopts nor releases.
      *
-     * @param candidates at least the objects that the owner controls and those without a controller
+     * @param candidates objects in the owner's namespace; must include those that it controls and
+     *     all orphans
      */
     static <T extends HasMetadata> OwnershipChanges<T> classify(
             List<T> candidates, HasMetadata owner, LabelSelector selector) {

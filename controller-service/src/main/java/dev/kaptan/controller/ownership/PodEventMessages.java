@@ -12,22 +12,18 @@ public interface PodEventMessages {
     /** Upstream's messages for all kinds except StatefulSets. */
     PodEventMessages DEFAULT = new PodEventMessages() {};
 
-    /** Returns the message for a created Pod. */
     default String created(HasMetadata owner, String pod) {
         return "Created pod: " + pod;
     }
 
-    /** Returns the message for a failed creation. */
     default String createFailed(HasMetadata owner, String pod, @Nullable String error) {
         return "Error creating: " + error;
     }
 
-    /** Returns the message for a deleted Pod. */
     default String deleted(HasMetadata owner, String pod) {
         return "Deleted pod: " + pod;
     }
 
-    /** Returns the message for a failed deletion. */
     default String deleteFailed(HasMetadata owner, String pod, @Nullable String error) {
         return "Error deleting: " + error;
     }

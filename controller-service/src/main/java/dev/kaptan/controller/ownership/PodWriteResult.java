@@ -17,7 +17,6 @@ public record PodWriteResult(List<Pod> pods, @Nullable RuntimeException failure)
         pods = List.copyOf(pods);
     }
 
-    /** Returns the result of an empty batch. */
     public static PodWriteResult empty() {
         return new PodWriteResult(List.of(), null);
     }

@@ -60,7 +60,6 @@ final class DataSourceResolver {
         this.nodes = new VolumeNodeResolver(nodes);
     }
 
-    /** Returns whether the claim has a data source. */
     static boolean hasDataSource(PersistentVolumeClaim claim) {
         return claim.getSpec().getDataSource() != null
                 || claim.getSpec().getDataSourceRef() != null;
@@ -195,8 +194,8 @@ final class DataSourceResolver {
     }
 
     /**
-     * Selects the source's node for the claim, so that the scheduler places its Pod there, and adds
-     * a finalizer until the copied data belongs to a volume.
+     * Sets the claim's selected-node annotation, so that its Pod is scheduled to the data source's
+     * node, and adds the populating finalizer.
      */
     void pinToNode(Node node, PersistentVolumeClaim claim) throws InterruptedException {
         var meta = claim.getMetadata();

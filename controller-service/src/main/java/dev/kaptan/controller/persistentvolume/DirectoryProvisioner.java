@@ -50,7 +50,7 @@ final class DirectoryProvisioner {
         this.events = events;
     }
 
-    /** Returns the node that a step calls; empty if there is none. */
+    /** Returns the name of the node on which the step runs, or an empty string. */
     String nodeOf(VolumeBindingStep step) {
         var node =
                 switch (step) {
@@ -132,7 +132,9 @@ final class DirectoryProvisioner {
         return null;
     }
 
-    /** Returns the scheduler's selected node, unless the data source is on another node. */
+    /**
+     * Returns the data source's node, or the scheduler's selected node if there is no data source.
+     */
     private Node node(VolumeBindingStep.Provision step, @Nullable DataSource source) {
         if (source == null) {
             return node(step);
@@ -259,7 +261,7 @@ final class DirectoryProvisioner {
     }
 
     /**
-     * A user may have just saved the data, by setting the Retain policy or binding another claim.
+     * Compares reclaim policy and claimRef, which a user may have just changed to keep the data.
      */
     private static boolean hasSameReclaimState(PersistentVolume one, PersistentVolume other) {
         return Objects.equals(

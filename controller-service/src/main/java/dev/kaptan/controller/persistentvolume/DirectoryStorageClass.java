@@ -14,7 +14,7 @@ import java.util.List;
 final class DirectoryStorageClass {
     static final String PROVISIONER = NodeDirectoryClient.DRIVER;
 
-    /** Upstream's finalizer, which keeps a volume until its provisioner has deleted the data. */
+    /** Upstream's finalizer, which blocks a volume's deletion until its data is deleted. */
     static final String PROVISIONER_FINALIZER =
             "external-provisioner.volume.kubernetes.io/finalizer";
 

@@ -168,8 +168,8 @@ public final class PersistentVolumeController implements ControlLoop {
     }
 
     /**
-     * Checks with the API server before treating a claim as deleted, because the informer cache may
-     * not have it yet.
+     * Returns the claim in the volume's claimRef, or null if it is deleted. A cache miss is
+     * confirmed with the API server.
      */
     private @Nullable PersistentVolumeClaim boundClaim(PersistentVolume volume) {
         var reference = volume.getSpec().getClaimRef();
@@ -195,7 +195,7 @@ public final class PersistentVolumeController implements ControlLoop {
                 : null;
     }
 
-    /** A new Pod only changes the Event that a waiting claim reports. */
+    /** Enqueues the unbound claims of a new Pod, because their Events name the waiting Pods. */
     private final class PodCreationHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {

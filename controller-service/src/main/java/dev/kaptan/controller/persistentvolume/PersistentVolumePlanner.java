@@ -23,8 +23,7 @@ final class PersistentVolumePlanner {
     private PersistentVolumePlanner() {}
 
     /**
-     * @param claim the claim whose UID the volume's {@code claimRef} has; null if it is confirmed
-     *     deleted
+     * @param claim the claim in the volume's {@code claimRef}; null if it is confirmed deleted
      */
     static List<VolumeBindingStep> plan(
             PersistentVolume volume, @Nullable PersistentVolumeClaim claim) {
@@ -94,8 +93,7 @@ final class PersistentVolumePlanner {
     }
 
     /**
-     * Manually created volumes are left to the administrator; external provisioners delete their
-     * own.
+     * Marks the volume Failed if no provisioner can delete it, or if its reclaim policy is Recycle.
      */
     private static void failUnsupportedReclaim(
             PersistentVolume volume, List<VolumeBindingStep> steps) {

@@ -106,7 +106,8 @@ final class PvcBindingPlanner {
     }
 
     /**
-     * A directory with a data source is created on the source's node, regardless of the first Pod.
+     * Returns whether the volume must be created on its data source's node, without waiting for a
+     * Pod.
      */
     private static boolean isNodeFixedBySource(PvcBindingState view) {
         return view.storageClass() != null
@@ -250,10 +251,7 @@ final class PvcBindingPlanner {
         return steps;
     }
 
-    /**
-     * The claim's status shows the new size only once another component has expanded the file
-     * system.
-     */
+    /** Returns whether the claim requests more than the capacity in its status. */
     private static boolean needsExpansion(PersistentVolumeClaim claim) {
         var capacity = claim.getStatus().getCapacity();
         var shown = capacity == null ? null : capacity.get("storage");

@@ -174,7 +174,10 @@ final class VolumeBindingExecutor {
         client.update(path(volume), "", client.json(Map.of("metadata", metadata)));
     }
 
-    /** The finalizer is removed last, so that the deletion is retried after a crash. */
+    /**
+     * Deletes the volume and its data, then removes the finalizer, so that a crash leads to a
+     * retry. On error, marks the volume Failed.
+     */
     private void delete(PersistentVolume volume) throws InterruptedException {
         @Nullable PersistentVolume left;
         try {

@@ -52,10 +52,7 @@ final class VolumeBindingLister {
                 : List.of(className(claim));
     }
 
-    /**
-     * Returns an empty string if the claim names no class; it then gets the default class, once
-     * there is one, or a volume without a class.
-     */
+    /** Returns the claim's StorageClass name, or an empty string if it has none. */
     private static String className(PersistentVolumeClaim claim) {
         return Objects.requireNonNullElse(StorageClasses.of(claim), "");
     }
@@ -96,7 +93,7 @@ final class VolumeBindingLister {
         return candidates.reservedFor(claim);
     }
 
-    /** Returns the unbound claims that may get a volume of that class. */
+    /** Returns the unbound claims that request this StorageClass. */
     List<PersistentVolumeClaim> waitingFor(String className) {
         return claims.byIndex(UNBOUND_BY_CLASS, className);
     }

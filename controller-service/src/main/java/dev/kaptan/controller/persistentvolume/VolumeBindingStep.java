@@ -63,7 +63,8 @@ sealed interface VolumeBindingStep {
     /**
      * Unbinds the volume from its claim.
      *
-     * @param entirely whether to also remove the claim's name, which a user may have set
+     * @param entirely whether to remove the whole claimRef; false keeps the name of a claim that a
+     *     user pre-bound
      */
     record UnbindVolume(PersistentVolume volume, boolean entirely) implements VolumeBindingStep {}
 

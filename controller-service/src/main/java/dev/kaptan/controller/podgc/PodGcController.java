@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sweeps all Pods shortly after an event that may have left garbage. Does nothing while there are
- * no such events.
+ * Deletes orphaned and excess terminated Pods. It scans all Pods shortly after a relevant change,
+ * not periodically.
  */
 public final class PodGcController implements ControlLoop {
     private static final String SWEEP = "sweep";
@@ -101,7 +101,8 @@ public final class PodGcController implements ControlLoop {
     }
 
     /**
-     * Checks with the API server, because deleting the Pods of an existing Node would lose work.
+     * Confirms with the API server that the Pod's Node is deleted, because the informer cache may
+     * be stale.
      */
     private boolean isNodeDeleted(Pod pod) {
         return context.client().nodes().withName(PodGcPlanner.node(pod)).get() == null;

@@ -16,8 +16,8 @@ import java.util.Set;
 /** Selects the Pods to garbage collect. Its only state is how long each Node has been missing. */
 final class PodGcPlanner {
     /**
-     * Upstream's quarantine time: a Node may only appear to be missing while the informer caches
-     * catch up.
+     * How long a Node must be missing before its Pods are deleted, as upstream. The informer cache
+     * may lag.
      */
     static final Duration QUARANTINE = Duration.ofSeconds(40);
 

@@ -26,7 +26,7 @@ public final class DisruptionTargetCondition {
         client.resource(with(pod, condition(reason, message, now), null)).patchStatus();
     }
 
-    /** Sets the condition and the phase Failed, because no node agent is left to do so. */
+    /** Sets the condition to True and the phase to Failed, for a Pod whose node agent is gone. */
     public static void fail(
             KubernetesClient client, Pod pod, String reason, String message, String now) {
         client.resource(with(pod, condition(reason, message, now), "Failed")).patchStatus();

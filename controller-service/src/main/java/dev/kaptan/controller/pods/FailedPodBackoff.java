@@ -22,11 +22,10 @@ public final class FailedPodBackoff {
     private final Map<String, BackoffEntry> waits = new ConcurrentHashMap<>();
 
     /**
-     * Returns how long the failed Pod must be kept. When that is zero, the next backoff period
-     * starts.
+     * Returns the backoff that remains before the failed Pod may be deleted. Returning zero starts
+     * the next, doubled backoff.
      *
-     * @param set the Pod's owner; as upstream, a new generation resets the backoff, because it may
-     *     contain a fix
+     * @param set the Pod's owner; as upstream, a new generation resets the backoff
      * @param member the key that the Pod and its replacements share within the owner
      */
     public Duration remaining(HasMetadata set, String member, Instant now) {

@@ -76,11 +76,11 @@ public final class PodDeletionOrder {
     }
 
     /**
-     * Compares times on a logarithmic scale (KEP-2185), so that the choice among Pods of similar
-     * age is random and the newest failure domain does not always lose its Pods.
+     * Ranks a duration on a logarithmic scale (KEP-2185), so that Pods of similar age tie and are
+     * deleted in random order.
      */
     private static long log2Rank(Duration time) {
-        // Saturates at 292 years, which a condition dated year 1 or 9999 exceeds.
+        // convert() saturates instead of overflowing on durations beyond 292 years.
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(time));
         return Long.SIZE - Long.numberOfLeadingZeros(nanos);
     }

@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Delays the replacement of Pods that their node rejected at admission. Otherwise a scheduler that
- * sees capacity where the node has none would send replacements there as fast as they are created.
- * Upstream has no such backoff.
+ * Delays the replacement of Pods that their node rejected at admission. Otherwise the scheduler
+ * could send replacements to the same node in a hot loop. Upstream has no such backoff.
  */
 public final class RejectedPodBackoff {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);

@@ -83,8 +83,8 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
             return ReconcileResult.done();
         }
         var owner = kind.view(object);
-        // Checked before the Pods are read, so that a creation observed in between is included in
-        // the list.
+        // Check expectations before listing Pods, so that the list includes every observed
+        // creation.
         boolean settled = pods.expectationsSatisfied(key);
         var owned = pods.claim(object);
         if (!settled) {

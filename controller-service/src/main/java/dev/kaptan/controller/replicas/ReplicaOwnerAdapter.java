@@ -9,6 +9,6 @@ interface ReplicaOwnerAdapter<T extends HasMetadata> {
 
     ReplicaOwner view(T object);
 
-    /** Writes a status, conditional on the version of the object that was read. */
+    /** Writes the status, with the object's resourceVersion as a precondition. */
     void updateStatus(KubernetesClient client, T object, ReplicaStatus status);
 }

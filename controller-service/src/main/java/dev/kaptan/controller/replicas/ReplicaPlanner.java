@@ -21,7 +21,7 @@ import java.util.List;
  * snapshot, never the API.
  */
 final class ReplicaPlanner {
-    /** Upstream's BurstReplicas, which keeps a bad template from flooding the API server. */
+    /** The maximum number of Pods created or deleted in one sync (upstream's BurstReplicas). */
     static final int BURST = 500;
 
     private ReplicaPlanner() {}
@@ -30,8 +30,8 @@ final class ReplicaPlanner {
      * Returns the next step.
      *
      * @param owned the owner's Pods
-     * @param related also includes the Pods of sibling owners, so that all Pods of a Deployment are
-     *     spread together
+     * @param related the Pods of the owner and its sibling ReplicaSets, used to keep a Deployment
+     *     spread across nodes
      */
     static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
         if (owner.terminating()) {
@@ -90,7 +90,7 @@ final class ReplicaPlanner {
         return before.stream().filter(each -> !each.type().equals(ReplicaStatus.FAILURE)).toList();
     }
 
-    /** Returns the delay after which the plan or the status changes through time alone, or null. */
+    /** Returns the delay until a backoff ends or a Pod becomes available, or null. */
     static @Nullable Duration requeueAfter(ReplicaOwner owner, List<Pod> owned, Instant now) {
         var held = RejectedPodBackoff.remaining(owned, now);
         var available = untilAvailable(owner, owned, now);

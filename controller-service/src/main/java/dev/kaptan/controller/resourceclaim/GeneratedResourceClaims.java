@@ -16,7 +16,10 @@ import java.util.Map;
 /** Builds ResourceClaims from templates. */
 final class GeneratedResourceClaims {
 
-    /** The annotation with the name of the Pod's entry that the claim was generated for. */
+    /**
+     * The annotation that names the {@code spec.resourceClaims} entry that a claim was generated
+     * for.
+     */
     static final String POD_CLAIM_NAME_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
 
     /** Leaves space for a hyphen and five random characters within the limit of 63. */
@@ -24,7 +27,10 @@ final class GeneratedResourceClaims {
 
     private GeneratedResourceClaims() {}
 
-    /** Builds the claim for a Pod's entry, with a generated name. */
+    /**
+     * Builds the claim for an entry of the Pod's {@code spec.resourceClaims}, with a generated
+     * name.
+     */
     static ResourceClaim of(Pod pod, String entry, ResourceClaimTemplate template) {
         @Nullable ObjectMeta meta = template.getSpec().getMetadata();
         var annotations = new HashMap<String, String>();
@@ -44,7 +50,9 @@ final class GeneratedResourceClaims {
                 .build();
     }
 
-    /** Truncates both names proportionally, so that both remain recognizable. */
+    /**
+     * Joins the Pod and entry names into a {@code generateName}, truncating both proportionally.
+     */
     static String baseName(String pod, String entry) {
         String whole = pod + "-" + entry + "-";
         int length = whole.length();
@@ -55,7 +63,7 @@ final class GeneratedResourceClaims {
                         + entry.substring(0, entry.length() * MAX_BASE_NAME_LENGTH / length);
     }
 
-    /** Returns whether the claim was generated for that entry of its Pod. */
+    /** Returns whether the claim was generated for this {@code spec.resourceClaims} entry. */
     static boolean isFor(String entry, ResourceClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
         return annotations != null && entry.equals(annotations.get(POD_CLAIM_NAME_ANNOTATION));

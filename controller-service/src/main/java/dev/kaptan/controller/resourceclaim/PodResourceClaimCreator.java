@@ -39,8 +39,8 @@ final class PodResourceClaimCreator {
     private final ResourceClaimWriter writer;
 
     /**
-     * The names of created claims, by Pod UID and entry. If the Pod's status write fails while the
-     * informer cache is behind, this prevents a duplicate claim that would waste devices.
+     * The names of created claims, by Pod UID and entry name. Prevents a duplicate claim if the
+     * Pod's status write fails while the informer cache is stale.
      */
     private final Map<String, String> created = new ConcurrentHashMap<>();
 
@@ -185,7 +185,7 @@ final class PodResourceClaimCreator {
         var reported = context.client().resource(pod).status().patch(STRATEGIC, patch);
     }
 
-    /** Needed for Pods that bypassed the scheduler, which reserves claims for all other Pods. */
+    /** Reserves allocated claims for a Pod that bypassed the scheduler. */
     private void reserve(Pod pod) {
         for (PodResourceClaimEntry entry : PodResourceClaimEntry.of(pod)) {
             var claim = claim(pod, entry.claim());

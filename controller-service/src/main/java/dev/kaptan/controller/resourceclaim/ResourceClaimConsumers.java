@@ -83,8 +83,8 @@ final class ResourceClaimConsumers {
     }
 
     /**
-     * Checks with the API server, because the informer cache may not yet have a Pod for which the
-     * scheduler has just reserved the claim.
+     * Returns whether the consumer still needs the claim. A Pod that is not in the informer cache
+     * is read from the API server.
      */
     private boolean isActive(String namespace, ResourceClaimConsumerReference user) {
         boolean isPod =
@@ -110,7 +110,7 @@ final class ResourceClaimConsumers {
         if (owner == null || !"Pod".equals(owner.getKind())) {
             return false;
         }
-        // If the Pod was deleted, the garbage collector deletes its claims.
+        // Ignore a deleted Pod: the garbage collector deletes its claims.
         var pod = pods.get(claim.getMetadata().getNamespace(), owner.getName());
         return pod != null && hasUid(pod, owner.getUid()) && isPodDone(pod);
     }

@@ -69,10 +69,7 @@ public final class ResourceClaimController implements ControlLoop {
         }
     }
 
-    /**
-     * Also enqueues owned claims that the Pod's status does not list, in case the status was
-     * overwritten.
-     */
+    /** Enqueues the Pod's claims, including owned ones that its status no longer lists. */
     private void enqueueClaims(Pod pod) {
         claims.byIndex(CacheIndex.CONTROLLER, pod.getMetadata().getUid())
                 .forEach(claim -> claimLoop.queue().add(ObjectKey.of(claim)));
@@ -85,7 +82,7 @@ public final class ResourceClaimController implements ControlLoop {
         }
     }
 
-    /** A claim that was deleted by mistake is recreated for its Pod. */
+    /** Enqueues the claim and its Pods, so that a deleted generated claim is recreated. */
     private void claimChanged(ResourceClaim claim) {
         var meta = claim.getMetadata();
         claimLoop.queue().add(ObjectKey.of(claim));

@@ -30,8 +30,8 @@ record ResourceClaimPlan(
     }
 
     /**
-     * Devices are deallocated when the last consumer finishes, but not before the first one,
-     * because an allocation may precede it.
+     * Plans one sync. Devices are deallocated when the last consumer finishes, but not while the
+     * claim awaits its first consumer.
      *
      * @param activeConsumers the consumers in {@code status.reservedFor} that are running or will
      *     run

@@ -76,7 +76,10 @@ final class ObjectCountInformers {
                 .orElse(null);
     }
 
-    /** The garbage collector shares the informer, and stops it when the resource is removed. */
+    /**
+     * Adds the usage handler to the resource's shared informer. The garbage collector stops that
+     * informer when the resource is removed.
+     */
     private Informer<PartialObjectMetadata> watch(ApiResource resource) {
         var metadata = WatchedResource.metadata(resource.apiVersion(), resource.plural());
         var informer = informers.of(metadata);

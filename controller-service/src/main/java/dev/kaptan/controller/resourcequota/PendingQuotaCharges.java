@@ -18,16 +18,16 @@ import java.util.TreeMap;
 final class PendingQuotaCharges {
 
     /**
-     * The time after which a charge whose object never appeared is dropped. Much longer than a
-     * write takes; if the object is written even later, others may have used its share.
+     * How long a charge is kept if its object never appears. An object that is written even later
+     * may exceed the quota.
      */
     static final Duration CHARGE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * A charge or an observed object.
      *
-     * @param version the resourceVersion of the quota or the object; the store orders writes of all
-     *     kinds in one sequence (KEP-5504), while events of different kinds arrive in any order
+     * @param version the resourceVersion of the quota or the object, which orders entries across
+     *     kinds (KEP-5504)
      */
     private record LedgerEntry(
             long version, Instant time, boolean charge, ResourceAmounts amounts) {}
@@ -50,7 +50,7 @@ final class PendingQuotaCharges {
         }
     }
 
-    /** Records that this process wrote a version, which it may already have observed. */
+    /** Records this controller's own status write, so that it is not counted as a charge. */
     synchronized void recordOwnWrite(String version) {
         lastWrittenVersion = version;
         long number = Long.parseLong(version);
@@ -62,7 +62,7 @@ final class PendingQuotaCharges {
         entries.add(new LedgerEntry(Long.parseLong(version), time, false, usage));
     }
 
-    /** Returns the sum of all charges whose object a calculation may miss. */
+    /** Returns the sum of the charges whose objects may not be in the informer cache yet. */
     synchronized ResourceAmounts pending(Instant now) {
         Instant oldest = now.minus(CHARGE_TIMEOUT);
         entries.removeIf(entry -> !entry.time().isAfter(oldest));

@@ -138,8 +138,8 @@ public final class ResourceQuotaController implements ControlLoop {
     }
 
     /**
-     * Fails with a conflict if admission has charged the quota since; that change triggers another
-     * sync.
+     * Writes the quota's status. Fails with a conflict if admission has updated it since it was
+     * read.
      */
     private void write(ResourceQuota quota, ResourceAmounts hard, ResourceAmounts used) {
         var written =
@@ -186,12 +186,13 @@ public final class ResourceQuotaController implements ControlLoop {
                                     object.getMetadata().getResourceVersion(),
                                     now,
                                     usage.filter(quota.hard().names()::contains));
-                    // If the object arrives late, its charge may already have been dropped.
+                    // Recalculate later, because the object's charge may already have expired.
                     controller
                             .queue()
                             .addAfter(ObjectKey.of(each), PendingQuotaCharges.CHARGE_TIMEOUT);
                 } else if (QuotaState.fromSpec(quotaTree).matches(evaluator, tree)) {
-                    // Admission did not charge it, and the first calculation may miss it.
+                    // Recalculate: the quota is not enforced yet, so admission did not charge the
+                    // object.
                     controller.queue().addAfter(ObjectKey.of(each), BATCH_DELAY);
                 }
             }
@@ -216,8 +217,8 @@ public final class ResourceQuotaController implements ControlLoop {
     private final class QuotaHandler implements InformerEventHandler<ResourceQuota> {
 
         /**
-         * Usage charged before this process started watching may be for objects that are still
-         * being created.
+         * Treats a newly seen quota's usage as pending charges, because its objects may still be in
+         * creation.
          */
         @Override
         public void added(ResourceQuota quota) {

@@ -20,7 +20,7 @@ final class UsageCalculator {
     private final QuotaJsonConverter jsonConverter;
     private final ObjectCountInformers others;
 
-    /** The resources whose usage is more than an object count. */
+    /** The informers of the resources whose usage is more than an object count. */
     private final Map<QuotaEvaluator, Informer<? extends HasMetadata>> measured =
             new LinkedHashMap<>();
 
@@ -50,7 +50,8 @@ final class UsageCalculator {
                 return null;
             }
             if (informer != null) {
-                // Scopes match only Pods and PersistentVolumeClaims.
+                // A scoped quota counts none, because scopes match only Pods and
+                // PersistentVolumeClaims.
                 int number =
                         quota.scopes().isEmpty()
                                 ? informer.store().inNamespace(namespace).size()

@@ -49,7 +49,9 @@ public final class ControllerRevisionHistory {
         return revisions.template(revision);
     }
 
-    /** Finds the revision of a template and gives it the highest number, or creates it. */
+    /**
+     * Returns the template's revision, creating it or renumbering it as the latest if necessary.
+     */
     public UpdateRevision ensureUpdateRevision(
             HasMetadata owner,
             PodTemplateSpec template,

@@ -33,8 +33,8 @@ public final class ServiceCidrController implements ControlLoop {
                     + "?labelSelector=ipaddress.kubernetes.io%2Fmanaged-by%3Dipallocator";
 
     /**
-     * An API server may keep allocating IPs until it sees the deletion; upstream waits equally
-     * long.
+     * How long a terminating ServiceCIDR is kept, as upstream, because API servers may still
+     * allocate IPs from it.
      */
     private static final Duration DELETION_GRACE_PERIOD = Duration.ofSeconds(10);
 

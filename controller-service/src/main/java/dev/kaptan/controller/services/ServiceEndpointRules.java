@@ -34,9 +34,8 @@ public final class ServiceEndpointRules {
     }
 
     /**
-     * Returns the IP under which a Pod can be an endpoint, or null if it has none. A host-network
-     * Pod on a host without an external address has a loopback IP, which would make the API reject
-     * all of the Service's endpoints.
+     * Returns the Pod's endpoint IP, or null if it has none. A host-network Pod's loopback IP is
+     * excluded, because the API would reject all of the Service's endpoints.
      */
     public static @Nullable String endpointIp(Pod pod) {
         var ip = pod.getStatus() == null ? null : pod.getStatus().getPodIP();

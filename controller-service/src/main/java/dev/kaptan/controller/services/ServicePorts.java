@@ -60,7 +60,7 @@ public final class ServicePorts {
                 .orElse(null);
     }
 
-    /** Includes sidecars, which are restartable init containers. */
+    /** Returns the Pod's regular and sidecar containers. */
     private static Stream<Container> containers(Pod pod) {
         return Stream.concat(
                 pod.getSpec().getContainers().stream(),

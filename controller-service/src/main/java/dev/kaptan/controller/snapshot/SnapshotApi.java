@@ -26,17 +26,20 @@ final class SnapshotApi {
     /** Marks a VolumeSnapshotClass as its driver's default. */
     static final String DEFAULT_CLASS = PREFIX + "is-default-class";
 
-    /** Marks a content whose snapshot is being deleted, so that its data may be deleted too. */
+    /**
+     * Marks a VolumeSnapshotContent whose VolumeSnapshot is being deleted, so that its data may be
+     * deleted too.
+     */
     static final String BEING_DELETED = PREFIX + "volumesnapshot-being-deleted";
 
     /** Protects a snapshot while a claim may be restored from it. */
     static final String SNAPSHOT_AS_SOURCE_FINALIZER =
             PREFIX + "volumesnapshot-as-source-protection";
 
-    /** Protects a snapshot until its content is deleted. */
+    /** Protects a VolumeSnapshot until its VolumeSnapshotContent is deleted. */
     static final String SNAPSHOT_BOUND_FINALIZER = PREFIX + "volumesnapshot-bound-protection";
 
-    /** Protects a content until its data is deleted. */
+    /** Protects a VolumeSnapshotContent until its data is deleted. */
     static final String CONTENT_FINALIZER = PREFIX + "volumesnapshotcontent-bound-protection";
 
     /** Protects a claim while a snapshot of it is being taken. */

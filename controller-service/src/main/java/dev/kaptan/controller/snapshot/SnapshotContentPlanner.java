@@ -37,8 +37,8 @@ final class SnapshotContentPlanner {
     }
 
     /**
-     * A content whose snapshot is not being deleted may come from another cluster's backup, which
-     * still needs the data.
+     * Returns whether the content's snapshot is being deleted, or it is pre-provisioned and
+     * unbound. Otherwise a backup may still need the data.
      */
     private static boolean shouldDelete(SnapshotContentView content) {
         return content.isMarkedForDeletion()

@@ -91,7 +91,7 @@ public final class SnapshotController implements ControlLoop {
 
     private ReconcileResult ensureCrds() throws InterruptedException {
         if (!crds.ensure()) {
-            // retry with backoff: a user may have stopped a CRD from being served
+            // Retry with backoff, because a CRD is not served yet.
             return ReconcileResult.retry();
         }
         var classes = context.informers().of(SnapshotApi.resource(SnapshotApi.CLASSES));
@@ -111,7 +111,7 @@ public final class SnapshotController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    /** Each driver has its own default class. */
+    /** Returns whether this is the directory driver's default VolumeSnapshotClass. */
     private static boolean isDefault(GenericKubernetesResource snapshotClass) {
         return NodeDirectoryClient.DRIVER.equals(snapshotClass.get("driver"))
                 && "true"
@@ -120,7 +120,7 @@ public final class SnapshotController implements ControlLoop {
                                         snapshotClass, SnapshotApi.DEFAULT_CLASS));
     }
 
-    /** An existing class is never changed. */
+    /** Creates the {@code standard} VolumeSnapshotClass unless it exists. */
     private void ensureClass(boolean asDefault) throws InterruptedException {
         var classes = SnapshotApi.API + "/" + SnapshotApi.CLASSES;
         if (client.get(classes + "/" + CLASS) != null) {
@@ -160,8 +160,8 @@ public final class SnapshotController implements ControlLoop {
     }
 
     /**
-     * The informer cache may not yet show the content that the last step created, which must not be
-     * leaked.
+     * Returns whether a terminating snapshot has a content that the informer cache lacks, which
+     * would be leaked.
      */
     private boolean isContentMissingFromCache(SnapshotSyncState view) throws InterruptedException {
         var snapshot = view.snapshot();

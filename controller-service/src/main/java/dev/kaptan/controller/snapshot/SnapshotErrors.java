@@ -19,9 +19,8 @@ import java.util.Objects;
 final class SnapshotErrors {
 
     /**
-     * The minimum age of an error before it is replaced. Upstream's controller may also be running
-     * and disagree, and each write triggers a sync, so the two must not overwrite each other in a
-     * loop.
+     * The minimum age of an error before it is replaced. Prevents an update loop with upstream's
+     * snapshot controller, which may also be running.
      */
     private static final Duration MIN_ERROR_AGE = Duration.ofSeconds(30);
 

@@ -87,7 +87,7 @@ final class SnapshotInformers {
         snapshots.store().list().forEach(each -> enqueueSnapshot.accept(ObjectKey.of(each)));
     }
 
-    /** The claim may be the source of a snapshot, or be restored from one. */
+    /** Enqueues the snapshots that are taken of the claim or that it is restored from. */
     private void changed(PersistentVolumeClaim claim) {
         var meta = claim.getMetadata();
         var source = claim.getSpec().getDataSource();
@@ -105,7 +105,7 @@ final class SnapshotInformers {
         return found == null ? null : new SnapshotContentView(found);
     }
 
-    /** Returns null if the snapshot was deleted. */
+    /** Returns the state from which a snapshot is planned, or null if the snapshot was deleted. */
     @Nullable SnapshotSyncState view(ObjectKey key, Instant now) {
         var found = snapshots.store().get(key);
         if (found == null || classes == null) {

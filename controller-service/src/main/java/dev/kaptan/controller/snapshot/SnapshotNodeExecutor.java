@@ -137,7 +137,7 @@ final class SnapshotNodeExecutor {
                 });
     }
 
-    /** Uses upstream's naming scheme for snapshots. */
+    /** Returns the handle of the snapshot's directory, named {@code snapshot-UID} as upstream. */
     private static DirectoryHandle snapshotHandle(
             SnapshotContentView content, DirectoryHandle volume) {
         return new DirectoryHandle(volume.node(), "snapshot-" + content.snapshotUid());
@@ -189,7 +189,9 @@ final class SnapshotNodeExecutor {
         writer.patch(new SnapshotStep.Patch(content.object(), true, Map.of("status", status)));
     }
 
-    /** Data on a deleted Node counts as deleted. */
+    /**
+     * Deletes the snapshot's data unless its Node is gone, then removes the content's finalizer.
+     */
     private ReconcileResult erase(SnapshotContentView content) throws InterruptedException {
         var snapshot = directory(content);
         if (snapshot == null || nodes.get(null, snapshot.node()) == null) {
@@ -217,7 +219,7 @@ final class SnapshotNodeExecutor {
                 });
     }
 
-    /** Returns null if the content has no valid handle, and so never had any data. */
+    /** Returns the snapshot's directory, or null if the content has no valid handle. */
     private static @Nullable DirectoryHandle directory(SnapshotContentView content) {
         try {
             return content.volume() == null

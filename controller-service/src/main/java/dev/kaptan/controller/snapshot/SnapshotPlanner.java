@@ -36,7 +36,8 @@ final class SnapshotPlanner {
         }
         var content = view.content();
         if (content == null && view.snapshot().boundContent() != null) {
-            // A new content would capture the volume's current data, not the original.
+            // Do not recreate the content: it would capture the volume's current data, not the
+            // original.
             return SnapshotErrors.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
@@ -168,7 +169,7 @@ final class SnapshotPlanner {
                         Map.of("spec", Map.of("volumeSnapshotClassName", name))));
     }
 
-    /** The claim must be protected until its copy is complete. */
+    /** Plans to add the source claim's finalizer, and then to create the VolumeSnapshotContent. */
     private static List<SnapshotStep> createContent(
             SnapshotSyncState view, GenericKubernetesResource snapshotClass) {
         var problem = SnapshotErrors.ofCreation(view);

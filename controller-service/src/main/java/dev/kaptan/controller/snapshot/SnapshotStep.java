@@ -9,7 +9,7 @@ import java.util.Map;
 sealed interface SnapshotStep {
 
     /**
-     * Patches an object, if it is unchanged since the plan saw it.
+     * Patches an object, with its resourceVersion as a precondition.
      *
      * @param status whether to patch the status subresource
      * @param change a merge patch (RFC 7396), in which null removes a field
@@ -26,7 +26,7 @@ sealed interface SnapshotStep {
     /** Creates a VolumeSnapshotContent, unless it already exists. */
     record Create(Map<String, ?> content) implements SnapshotStep {}
 
-    /** Deletes a content; its finalizer keeps it until its data is deleted. */
+    /** Deletes a VolumeSnapshotContent, which its finalizer protects until the data is deleted. */
     record Delete(SnapshotContentView content) implements SnapshotStep {}
 
     /** Records an Event. */

@@ -68,9 +68,8 @@ record SnapshotSyncState(
     }
 
     /**
-     * Returns whether the snapshot belongs to the directory driver. If that cannot be determined
-     * yet, it does only in a cluster without other snapshot drivers, whose controller might report
-     * something else.
+     * Returns whether the snapshot belongs to the directory driver. Without a content, class or
+     * volume to decide by, true only if no other driver has a VolumeSnapshotClass.
      */
     boolean isOurs() {
         if (content != null) {

@@ -51,7 +51,10 @@ final class SnapshotWriter {
         }
     }
 
-    /** Uses a UID precondition, because another object may have the name by now. */
+    /**
+     * Deletes a VolumeSnapshotContent with a UID precondition, because its name may have been
+     * reused.
+     */
     void delete(SnapshotStep.Delete step) throws InterruptedException {
         var object = step.content().object();
         client.delete(

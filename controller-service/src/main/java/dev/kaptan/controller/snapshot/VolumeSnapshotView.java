@@ -34,9 +34,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return object.get("spec", "volumeSnapshotClassName");
     }
 
-    /**
-     * Returns the name of its content, whether or not that exists, using upstream's naming scheme.
-     */
+    /** Returns the name of the snapshot's VolumeSnapshotContent, which may not exist yet. */
     public String contentName() {
         var prepared = preProvisionedContent();
         return prepared == null ? "snapcontent-" + uid() : prepared;
@@ -51,7 +49,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return Boolean.TRUE.equals(object.get("status", "readyToUse"));
     }
 
-    /** Returns the minimum size of a volume restored from it, or null. */
+    /** Returns the minimum size of a volume restored from this snapshot, or null. */
     public @Nullable String restoreSize() {
         Object size = object.get("status", "restoreSize");
         return size == null ? null : size.toString();
@@ -62,7 +60,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return object.get("status", "error");
     }
 
-    /** Returns whether it has a finalizer that this controller must remove. */
+    /** Returns whether the snapshot has a finalizer that this controller must remove. */
     boolean hasProtectionFinalizer() {
         var finalizers = object.getMetadata().getFinalizers();
         return finalizers.contains(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER)

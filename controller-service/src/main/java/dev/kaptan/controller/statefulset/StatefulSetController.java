@@ -82,8 +82,8 @@ public final class StatefulSetController implements ControlLoop {
             return ReconcileResult.done();
         }
         var selector = set.getSpec().getSelector();
-        // A set that is deleted with orphaning must not re-adopt its claims, which would delete
-        // data, or recreate its revision, which would restart Pods later.
+        // Skip a terminating StatefulSet: re-adopting its orphaned claims would delete data, and
+        // recreating its revision would restart Pods later.
         if (LabelSelectors.isEmpty(selector) || OwnerReferences.isTerminating(set)) {
             return ReconcileResult.done();
         }
@@ -201,7 +201,7 @@ public final class StatefulSetController implements ControlLoop {
         }
     }
 
-    /** A Pod may be waiting for its predecessor's claim to be deleted. */
+    /** Enqueues the StatefulSets that may be waiting for this deletion to recreate a Pod. */
     private void onClaimDeleted(PersistentVolumeClaim last) {
         for (var set : sets.store().inNamespace(last.getMetadata().getNamespace())) {
             if (!set.getSpec().getVolumeClaimTemplates().isEmpty()

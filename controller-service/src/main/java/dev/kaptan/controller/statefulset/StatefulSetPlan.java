@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param delete the Pods to delete, in order
  * @param create the ordinals of the Pods to create afterwards
- * @param requeueAfter the delay after which the plan changes through time alone, or null
+ * @param requeueAfter the delay until a time-based resync, or null
  */
 record StatefulSetPlan(
         List<Pod> delete,

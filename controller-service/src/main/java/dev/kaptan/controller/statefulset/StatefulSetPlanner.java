@@ -24,7 +24,7 @@ final class StatefulSetPlanner {
 
     private final StatefulSetSnapshot state;
 
-    /** The existing Pods with desired ordinals, by position in the set. */
+    /** The existing Pods whose ordinal is in range, keyed by ordinal minus the start ordinal. */
     private final Map<Integer, Pod> replicas = new HashMap<>();
 
     /** The Pods whose ordinal is out of range, highest first. */
@@ -68,8 +68,8 @@ final class StatefulSetPlanner {
     }
 
     /**
-     * Replaces missing and terminated Pods. Returns whether the next phase may start; an ordered
-     * set waits until all Pods are available.
+     * Creates missing Pods and deletes terminated ones. Returns whether scale-down may proceed;
+     * OrderedReady waits until all Pods are available.
      */
     private boolean createMissing() {
         for (int i = 0; i < state.replicas() && create.size() < BURST; i++) {
@@ -77,8 +77,7 @@ final class StatefulSetPlanner {
             if (pod == null) {
                 create.add(state.startOrdinal() + i);
             } else if (PodState.isFinished(pod) && !OwnerReferences.isTerminating(pod)) {
-                // The replacement is created once it is gone, so that two Pods never have the same
-                // name.
+                // A later sync recreates the Pod, once its name is free.
                 delete.add(pod);
             }
             if (state.isOrdered() && isUnavailable(pod)) {
@@ -104,7 +103,7 @@ final class StatefulSetPlanner {
             return true;
         }
         var highest = condemned.getFirst();
-        // Unlike upstream, which waits forever for a failed Pod to become healthy.
+        // Also delete a terminated Pod; upstream would wait forever for it to become healthy.
         boolean mayGo =
                 PodState.isFinished(highest)
                         || state.isAvailable(highest)
@@ -115,7 +114,7 @@ final class StatefulSetPlanner {
         return false;
     }
 
-    /** Called only when all desired Pods are healthy. */
+    /** Returns the unhealthy condemned Pod with the lowest ordinal, or null. */
     private @Nullable Pod firstUnhealthy() {
         for (var pod : condemned.reversed()) {
             if (!state.isHealthy(pod)) {
@@ -152,8 +151,8 @@ final class StatefulSetPlanner {
     }
 
     /**
-     * Outdated Pods that are not ready are deleted first. They already count against the limit, so
-     * a reverted template would otherwise wait for the Pods that it is meant to fix.
+     * Deletes outdated Pods within {@code maxUnavailable}. Unready ones go first, so that broken
+     * Pods cannot block a rollback.
      */
     private void replaceWithin(int maxUnavailable) {
         var outdated =

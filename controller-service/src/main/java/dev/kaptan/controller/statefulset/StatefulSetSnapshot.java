@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A snapshot of a StatefulSet and its Pods.
+ * The state from which a StatefulSet's sync is planned.
  *
  * @param current the name of the revision from before the rollout
  * @param update the name of the current template's revision
@@ -40,7 +40,10 @@ record StatefulSetSnapshot(
         return spec().getOrdinals() == null ? 0 : orDefault(spec().getOrdinals().getStart(), 0);
     }
 
-    /** Compares differences to avoid overflow, because the start ordinal may be the largest int. */
+    /**
+     * Returns whether the ordinal belongs to a desired replica. Subtracts to avoid integer
+     * overflow.
+     */
     boolean isInRange(int ordinal) {
         return startOrdinal() <= ordinal && ordinal - startOrdinal() < replicas();
     }

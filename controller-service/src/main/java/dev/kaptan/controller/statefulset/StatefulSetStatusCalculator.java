@@ -52,7 +52,7 @@ final class StatefulSetStatusCalculator {
         return (int) pods.stream().filter(matching).count();
     }
 
-    /** Upstream omits these fields when they are 0. */
+    /** Returns null for 0, because upstream omits such counts. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

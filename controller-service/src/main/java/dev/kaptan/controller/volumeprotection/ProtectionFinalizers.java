@@ -39,7 +39,10 @@ final class ProtectionFinalizers {
         return changes ? finalizers : null;
     }
 
-    /** Unscheduled Pods do not count, because they cannot start with a terminating claim. */
+    /**
+     * Returns whether a scheduled Pod uses the claim. Unscheduled Pods cannot start with a
+     * terminating claim.
+     */
     static boolean isUsed(PersistentVolumeClaim claim, Collection<Pod> pods) {
         return pods.stream()
                 .filter(pod ->

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reconciles the protection finalizers of claims, one namespace at a time, and of volumes. Before
- * releasing claims, it lists the namespace's Pods from the API server, once for all of them.
+ * Reconciles the protection finalizers of PersistentVolumeClaims and PersistentVolumes. Before
+ * removing claims' finalizers, it lists their namespace's Pods from the API server once.
  */
 public final class VolumeProtectionController implements ControlLoop {
     private final KubernetesClient claimsClient;
@@ -156,7 +156,7 @@ public final class VolumeProtectionController implements ControlLoop {
         }
     }
 
-    /** A deleted Pod may have been the last user of a claim. */
+    /** Enqueues the namespace if a claim's deletion may have been waiting for this Pod. */
     private void onPodDeleted(Pod last) {
         var namespace = last.getMetadata().getNamespace();
         for (var name : PodVolumeClaims.of(last)) {

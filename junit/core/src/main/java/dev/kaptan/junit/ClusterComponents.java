@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 
 /** The cluster components that are API clients: controllers, scheduler and simulated nodes. */
 final class ClusterComponents implements AutoCloseable {
-    /** Simulated nodes send no heartbeats, so a node is lost only when the test says so. */
+    /** The node monitor grace period: unlimited, because simulated nodes send no heartbeats. */
     private static final Duration NEVER = Duration.ofDays(100_000);
 
     private static final ControllerSettings SETTINGS =

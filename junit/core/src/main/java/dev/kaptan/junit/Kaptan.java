@@ -45,8 +45,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class Kaptan implements AutoCloseable {
     /**
-     * The Java release that all other packages target. This package loads on Java 17 to report
-     * that, provided it never upcasts one of their classes, which would make the verifier load it.
+     * The Java release that all other packages need. This package loads on Java 17 to report a
+     * clear error, so it must not upcast their classes: the verifier would load them.
      */
     private static final int MIN_JAVA_VERSION = 21;
 
@@ -70,9 +70,8 @@ public final class Kaptan implements AutoCloseable {
 
     private Kaptan(KaptanOptions options) {
         var http = LoopbackServer.bind();
-        // Creating the JVM's first client takes half as long as starting the server. fabric8 loads
-        // its parts with the context class loader, so use a new thread, which inherits the
-        // caller's.
+        // Create the client concurrently, because the JVM's first one is slow. Use a new thread,
+        // which inherits the context class loader that fabric8 needs.
         var connection =
                 CompletableFuture.supplyAsync(
                         () -> ClusterComponents.connect(LoopbackServer.url(http)),

@@ -18,13 +18,13 @@ final class TestClassCluster {
         this.testClass = testClass;
     }
 
-    /** Returns the entry for a class without starting its cluster. */
+    /** Returns the test class's instance without starting the cluster. */
     static TestClassCluster of(Class<?> testClass) {
         return ALL.computeIfAbsent(testClass, TestClassCluster::new);
     }
 
     /**
-     * Returns the entry that a class's tests use, or null if they are not annotated with {@link
+     * Returns the instance that a class's tests use, or null if they are not annotated with {@link
      * KaptanTest}.
      */
     static @Nullable TestClassCluster forTestClass(Class<?> testClass) {

@@ -58,7 +58,7 @@ final class CorrelatedValue {
         return same;
     }
 
-    /** Lists of type set and map are equal regardless of order. */
+    /** Compares with the old value using CEL equality, in which set and map lists ignore order. */
     private boolean sameByType(JsonNode before) {
         if (type == null) {
             return false;

@@ -57,7 +57,7 @@ final class RuleErrors {
         };
     }
 
-    /** Go prints an empty path as {@code <nil>}. */
+    /** Returns the path, or {@code <nil>} if it is empty, as upstream prints it. */
     private static String formatPath(String path) {
         return path.isEmpty() ? "<nil>" : path;
     }

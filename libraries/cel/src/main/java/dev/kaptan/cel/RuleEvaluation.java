@@ -41,7 +41,7 @@ final class RuleEvaluation {
         try {
             run.visit(rules, "", new CorrelatedValue(object, old, rules.type(), null), object);
         } catch (BudgetExhaustedException exhaustedException) {
-            // The recorded errors explain why the remaining rules were skipped.
+            // Skip the remaining rules. The budget error is already recorded.
         }
         return run.errors;
     }

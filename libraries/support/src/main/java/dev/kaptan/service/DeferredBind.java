@@ -19,10 +19,12 @@ public final class DeferredBind implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredBind.class);
 
-    /** Shorter than the startup time of the first container on a new bridge. */
+    /**
+     * The initial retry interval; shorter than the startup of the first container on a new bridge.
+     */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    /** Five minutes. After that the host probably has no container engine. */
+    /** Retries slow down after five minutes, when the host probably has no container engine. */
     private static final int FAST_ATTEMPTS = 3_000;
 
     private static final Duration SLOW_INTERVAL = Duration.ofSeconds(2);
@@ -70,7 +72,7 @@ public final class DeferredBind implements AutoCloseable {
         }
     }
 
-    /** Returns whether no further attempt is needed. */
+    /** Tries to bind; returns whether no further attempt is needed. */
     private synchronized boolean attempt(long number) {
         try {
             if (!closed) {

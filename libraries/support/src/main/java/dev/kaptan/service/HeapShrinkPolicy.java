@@ -9,8 +9,8 @@ import java.time.Duration;
  * a full GC, and an idle process never triggers one.
  *
  * <p>A GC is due when the process becomes idle, again after {@link #FOLLOW_UP_DELAY}, and
- * afterwards only if the heap has grown. It takes about 200 ms. A process with peers skips heaps
- * above {@link #MAX_HEAP_BYTES}, because peers could consider it dead during a longer pause.
+ * afterwards only if the heap has grown. It takes about 200 ms. A process with peers skips the GC
+ * above {@link #MAX_HEAP_BYTES}, because they could consider it dead during a longer pause.
  */
 final class HeapShrinkPolicy {
 
@@ -19,7 +19,7 @@ final class HeapShrinkPolicy {
 
     static final long MAX_HEAP_BYTES = 768L << 20;
 
-    /** The store retains the values that a burst overwrote for five to ten minutes. */
+    /** Delay before the second GC; the store retains overwritten values for five to ten minutes. */
     static final Duration FOLLOW_UP_DELAY = Duration.ofMinutes(12);
 
     /** A process counts as idle below 1/20 of a core; without load it uses about 1/100. */

@@ -49,8 +49,8 @@ public final class ApiBinder implements Binder {
     }
 
     /**
-     * The binding may have succeeded even if its response was lost, in which case the Pod's
-     * resources must not be freed.
+     * Returns whether the Pod is bound to the Node, since a binding may succeed even if its
+     * response is lost.
      */
     private boolean isBound(PodId pod, String nodeName) {
         try {

@@ -99,7 +99,7 @@ public final class ApiDeviceBinder implements DeviceBinder {
         }
 
         /**
-         * The devices stay held until the informer cache has the write, so that they never appear
+         * Waits until the informer cache has the written claim, so that its devices never appear
          * free.
          */
         private void awaitInCache(ResourceClaim written) {
@@ -126,8 +126,8 @@ public final class ApiDeviceBinder implements DeviceBinder {
                 try {
                     requests.withdraw(each, pod.uid());
                 } catch (RuntimeException rejected) {
-                    // The next attempt handles this: the claim is then unused or allocated for the
-                    // Pod.
+                    // Only log the failure: the Pod's next scheduling attempt reuses or releases
+                    // the claim.
                     LOG.warn(
                             "{} stays reserved for {}: {}",
                             ObjectKey.of(each.claim()),

@@ -80,7 +80,10 @@ public final class ApiVolumeBinder implements VolumeBinder {
         requireReachable(demand, nodeName);
     }
 
-    /** A provisioner may have created the volume elsewhere, for example next to its data source. */
+    /**
+     * Throws if the Node cannot access a bound volume, which a provisioner may have created
+     * elsewhere.
+     */
     private void requireReachable(VolumeRequirements demand, String nodeName) {
         var node = nodes.apply(nodeName);
         if (node == null || !demand.isAccessibleFrom(node)) {
@@ -147,7 +150,10 @@ public final class ApiVolumeBinder implements VolumeBinder {
         requests.send("PATCH", path, MERGE, client.getKubernetesSerialization().asJson(patch));
     }
 
-    /** A provisioner that cannot use the Node removes the annotation to request rescheduling. */
+    /**
+     * Throws if a provisioner has removed a claim's selected-node annotation to request
+     * rescheduling.
+     */
     private static void requireSelectedNodeKept(VolumeRequirements demand, Set<String> sent) {
         for (var late : demand.delayed()) {
             var name = late.claim().getMetadata().getName();

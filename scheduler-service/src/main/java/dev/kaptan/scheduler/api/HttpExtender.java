@@ -26,7 +26,7 @@ import java.util.Objects;
 public final class HttpExtender implements Extender {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExtender.class);
 
-    /** Extender scores range from 0 to 10. */
+    /** The factor that scales extender scores (0 to 10) to plugin scores. */
     private static final long SCORE_SCALE = ScorePlugin.MAX_SCORE / 10;
 
     private final ExtenderSettings settings;
@@ -70,7 +70,7 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    /** A Node that appears in none of the response's lists is also rejected. */
+    /** Returns the rejected Nodes with their reasons, including Nodes that the response omits. */
     private Map<String, String> filter(ExtenderResponse response, List<NodeInfo> feasible) {
         var kept = response.keptNodes();
         var reasons = new HashMap<String, String>();
@@ -138,7 +138,7 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    /** As upstream, an extender may choose other victims on the Node than the scheduler did. */
+    /** Builds a candidate from the extender's victims, which may be any Pods on the Node. */
     private Candidate eviction(NodeInfo node, ExtenderResponse.Victims desired) {
         var victims =
                 node.pods().stream().filter(pod -> desired.uids().contains(pod.uid())).toList();
@@ -202,10 +202,10 @@ public final class HttpExtender implements Extender {
     }
 
     /**
-     * Delegates a binding to the extender. Returns false if an ignorable extender is unavailable,
-     * so that another binder can try.
+     * Delegates a binding to the extender. Returns false if an ignorable extender fails, so that
+     * another binder can try.
      *
-     * @throws ExtenderFailure if binding fails
+     * @throws ExtenderException if binding fails
      */
     boolean bind(PodId pod, String nodeName) {
         var args =

@@ -99,7 +99,10 @@ public final class InformerBindings {
             eventHandlers.podUpdated(PodReader.read(pod));
         }
 
-        /** A changed UID means that the Pod was recreated while the watch was disconnected. */
+        /**
+         * Treats a changed UID as a delete and an add: the Pod was recreated while the watch was
+         * disconnected.
+         */
         @Override
         public void updated(Pod before, Pod after) {
             if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {

@@ -79,7 +79,7 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
                         .map(each -> selector(each.getSpec().getSelector())));
     }
 
-    /** A Service without a selector adds no requirement. */
+    /** Converts a label map to a selector; null adds no requirement. */
     private static PodSelector selector(@Nullable Map<String, String> labels) {
         return LabelSelectorReader.selector(
                 new LabelSelector(List.of(), labels == null ? Map.of() : labels));

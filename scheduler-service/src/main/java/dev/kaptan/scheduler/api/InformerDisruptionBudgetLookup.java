@@ -28,7 +28,7 @@ public final class InformerDisruptionBudgetLookup implements DisruptionBudgetLoo
                 .toList();
     }
 
-    /** A budget that its controller has not processed yet allows no disruptions. */
+    /** Converts a PodDisruptionBudget. One without a status allows no disruptions. */
     private static DisruptionBudget read(PodDisruptionBudget budget) {
         var selector = LabelSelectorReader.selector(budget.getSpec().getSelector());
         var status = budget.getStatus();

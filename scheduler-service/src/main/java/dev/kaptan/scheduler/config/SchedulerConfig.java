@@ -91,7 +91,8 @@ public record SchedulerConfig(
     static SchedulerConfig parse(String text) {
         Map<?, ?> file;
         try {
-            // The client parses text that starts with a brace as JSON, which is stricter than YAML.
+            // Prepend a document marker, or Fabric8 would parse YAML that starts with a brace as
+            // JSON.
             boolean braced = text.stripLeading().startsWith("{");
             file = Serialization.unmarshal(braced ? "---\n" + text : text, Map.class);
         } catch (RuntimeException e) {

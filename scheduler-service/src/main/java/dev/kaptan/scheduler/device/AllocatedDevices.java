@@ -24,7 +24,7 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
 
     private final Map<String, ObservedClaim> claims = new HashMap<>();
 
-    /** The UIDs of the claims allocated each device, in allocation order. */
+    /** For each device, the UIDs of the claims that it is allocated to, oldest first. */
     private final Map<DeviceId, Set<String>> owners = new HashMap<>();
 
     private final Map<String, Set<DeviceId>> held = new HashMap<>();
@@ -62,7 +62,10 @@ final class AllocatedDevices implements InformerEventHandler<ResourceClaim> {
                 device -> owners.computeIfAbsent(device, free -> new LinkedHashSet<>()).add(uid));
     }
 
-    /** The claim may have been recreated with the same name while the watch was disconnected. */
+    /**
+     * Treats a changed UID as a delete and an add: the claim was recreated while the watch was
+     * disconnected.
+     */
     @Override
     public synchronized void updated(ResourceClaim before, ResourceClaim after) {
         if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {

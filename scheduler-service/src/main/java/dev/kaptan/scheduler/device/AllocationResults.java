@@ -97,7 +97,7 @@ final class AllocationResults {
                 || used.stream().anyMatch(requestedDevices -> requestedDevices.isAmong(requests));
     }
 
-    /** A configuration that applies to all requests lists none. */
+    /** Builds one configuration entry. Its request list is empty if it applies to all requests. */
     private static DeviceAllocationConfiguration configuration(
             UnallocatedClaim claim,
             String source,

@@ -150,7 +150,7 @@ final class DeviceInventory {
                         new LocatedDevice(new PooledDevice(pool, device, null, selector), null));
             }
         } catch (IllegalArgumentException odd) {
-            // Skip it, so that the other devices remain usable.
+            // Skip the invalid device, so that the others remain usable.
             LOG.warn(
                     "device {} of {} is not available on any Node: {}",
                     device.getName(),

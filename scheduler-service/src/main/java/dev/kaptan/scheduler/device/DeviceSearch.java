@@ -112,7 +112,7 @@ final class DeviceSearch {
         return alike ? devices.indexOf(chosen.get(claim).getLast().device()) + 1 : 0;
     }
 
-    /** Order within a request is irrelevant, so each set of devices is tried once. */
+    /** Chooses the missing devices of a request by backtracking, trying each combination once. */
     private boolean allocateExactCount(
             int claim, int request, RequestedDevices requestedDevices, int missing, int from) {
         if (missing == 0) {

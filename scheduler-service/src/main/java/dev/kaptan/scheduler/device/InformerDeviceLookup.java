@@ -35,7 +35,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private final AllocatedDevices ledger = new AllocatedDevices();
     private final DeviceSelectors selectors = new DeviceSelectors();
 
-    /** The number of ResourceSlice changes so far, and the number when the inventory was built. */
+    /** Counts ResourceSlice changes, to detect a stale inventory. */
     private final AtomicLong sliceChanges = new AtomicLong();
 
     private long inventoryVersion = -1;

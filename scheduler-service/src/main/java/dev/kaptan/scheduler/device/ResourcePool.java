@@ -23,8 +23,8 @@ final class ResourcePool {
     private final List<PooledDevice> consumers = new ArrayList<>();
 
     /**
-     * @param problem why the pool is unusable, worded to follow {@code is currently}, or null if it
-     *     is usable
+     * @param problem why the pool is unusable, or null if it is usable; completes a message ending
+     *     in {@code is currently}
      * @param counters the shared counters, keyed by {@code SET/COUNTER}
      */
     ResourcePool(

@@ -63,7 +63,10 @@ final class BindingCycle {
         }
     }
 
-    /** Provisioning can take minutes, so it does not hold a permit that other Pods need. */
+    /**
+     * Binds the Pod's volumes and devices, then the Pod. Holds no permit while waiting, because
+     * provisioning can take minutes.
+     */
     private void bindWithClaims(QueuedPod queued, String nodeName, Reservation devices) {
         PodInfo pod = queued.pod();
         String what = "volumes";
@@ -74,7 +77,7 @@ final class BindingCycle {
             what = "devices";
             devices.write();
             if (!pod.rules().devices().isEmpty()) {
-                // Other Pods may have been rejected while the claim was being allocated.
+                // Requeue the Pods that were rejected while the claim was being allocated.
                 schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
             }
         } catch (RuntimeException rejected) {
@@ -100,7 +103,8 @@ final class BindingCycle {
         try {
             ports.binder().bind(pod.name(), nodeName);
         } catch (Binder.UnknownOutcomeException unknown) {
-            // The Pod may be running with its devices. Its next attempt uses or releases them.
+            // Keep the devices reserved, because the Pod may be bound. Its next attempt uses or
+            // releases them.
             schedulingQueue.onEvents(cluster.forget(pod.uid()));
             failNow(pod, "binding rejected: " + unknown.getMessage());
             return;
@@ -137,7 +141,7 @@ final class BindingCycle {
         });
     }
 
-    /** A failed eviction is retried in the preemptor's next attempt. */
+    /** Evicts a victim. A failure is logged, and retried in the preemptor's next attempt. */
     private void evict(PodInfo victim, PodInfo preemptor) {
         try {
             ports.evictor().evict(victim, preemptor);
@@ -158,7 +162,10 @@ final class BindingCycle {
         schedulingQueue.retry(pod.uid());
     }
 
-    /** Waits uninterruptibly for a permit. API request timeouts bound the wait. */
+    /**
+     * Runs the work on the executor after waiting for a permit. API request timeouts bound the
+     * wait.
+     */
     private void runAsync(Runnable work) {
         permits.acquireUninterruptibly();
         executor.execute(() -> {

@@ -48,8 +48,8 @@ final class BlockingSchedulingQueue {
     }
 
     /**
-     * Unbounded if nothing is due. Adds a millisecond because the clock may be more precise than
-     * the timer.
+     * Returns the wait in nanoseconds, unbounded for null. Adds a millisecond, so that the timer
+     * does not fire early.
      */
     private long nanosUntil(@Nullable Instant due) {
         return due == null

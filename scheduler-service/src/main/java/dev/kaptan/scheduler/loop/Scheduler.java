@@ -124,8 +124,8 @@ public final class Scheduler {
 
     private void assumeAndBind(QueuedPod queued, String nodeName) {
         PodInfo pod = queued.pod();
-        // Assume first: it throws if another scheduler bound the Pod, and reserved devices would
-        // then leak.
+        // Assume the Pod before reserving devices, which would leak if assume() throws for an
+        // already bound Pod.
         cluster.assume(pod, nodeName);
         @Nullable Reservation devices = null;
         try {

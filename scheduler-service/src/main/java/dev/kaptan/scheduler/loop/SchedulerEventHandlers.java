@@ -35,7 +35,7 @@ public final class SchedulerEventHandlers {
         cluster.removeNode(name);
     }
 
-    /** Affinity terms can select namespaces by label. */
+    /** Caches a namespace's labels for the namespace selectors of affinity terms. */
     public void namespaceUpdated(String name, Map<String, String> labels) {
         cluster.putNamespace(name, labels);
     }

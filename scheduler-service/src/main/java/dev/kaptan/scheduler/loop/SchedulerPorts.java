@@ -8,7 +8,7 @@ public record SchedulerPorts(
         VolumeBinder volumes,
         DeviceBinder devices) {
 
-    /** Creates the ports for a cluster without PersistentVolumeClaims and ResourceClaims. */
+    /** Creates the writers for a cluster without PersistentVolumeClaims and ResourceClaims. */
     public SchedulerPorts(Binder binder, Evictor evictor, SchedulingReporter reporter) {
         this(binder, evictor, reporter, (pod, nodeName, desired) -> {}, DeviceBinder.NONE);
     }

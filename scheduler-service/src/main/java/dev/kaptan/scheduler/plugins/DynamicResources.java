@@ -42,7 +42,7 @@ public final class DynamicResources implements FilterPlugin {
                 : new NodePredicate.RejectAll(demand.rejection());
     }
 
-    /** Devices belong to claims, which outlive preempted Pods. */
+    /** Returns false, because preempting a Pod does not free its claims' devices. */
     @Override
     public boolean dependsOnPods() {
         return false;

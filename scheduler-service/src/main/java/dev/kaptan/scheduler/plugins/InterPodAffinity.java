@@ -124,7 +124,10 @@ public final class InterPodAffinity implements FilterPlugin {
         }
     }
 
-    /** The first Pod of a group with affinity to itself needs no existing match. */
+    /**
+     * Returns whether the Node satisfies all terms. The first Pod of a group with affinity to
+     * itself needs no existing match.
+     */
     private static boolean satisfiesAffinity(
             List<AffinityTerm> terms,
             TopologyScores affinityCounts,

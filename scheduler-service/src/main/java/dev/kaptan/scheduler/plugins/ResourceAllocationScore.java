@@ -16,7 +16,7 @@ import java.util.List;
  * formulas.
  */
 public final class ResourceAllocationScore implements ScorePlugin {
-    /** Shape scores range from 0 to 10. */
+    /** The factor that scales shape scores (0 to 10) to plugin scores. */
     private static final long SHAPE_SCALE = MAX_SCORE / 10;
 
     private final ScoringStrategy strategy;

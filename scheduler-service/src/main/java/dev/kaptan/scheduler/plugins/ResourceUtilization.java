@@ -34,10 +34,10 @@ record ResourceUtilization(long taken, long total) {
                     new ResourceUtilization(
                             taken.ephemeralBytes() + requested.ephemeralBytes(),
                             total.ephemeralBytes());
+            // As upstream, skip extended resources that the Pod does not request.
             default ->
                     requested.extended(name) == 0
-                            ? NOTHING // as upstream, extended resources that the Pod does not
-                            // request are skipped
+                            ? NOTHING
                             : new ResourceUtilization(
                                     taken.extended(name) + requested.extended(name),
                                     total.extended(name));

@@ -33,7 +33,7 @@ public final class TaintToleration implements FilterPlugin {
         return FilterResult.FEASIBLE;
     }
 
-    /** The message names the taint, as upstream did until 1.34, because users act on it. */
+    /** Returns a rejection that names the taint, as upstream did until 1.34. */
     static FilterResult rejection(Taint taint) {
         return FilterResult.unresolvable(
                 "node(s) had untolerated taint {" + taint.key() + ": " + taint.value() + "}");

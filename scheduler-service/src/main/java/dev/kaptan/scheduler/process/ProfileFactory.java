@@ -39,7 +39,10 @@ import java.util.function.UnaryOperator;
 
 /** Builds scheduling profiles from the configuration. */
 final class ProfileFactory {
-    /** Enabled together with TaintToleration, whose taints it anticipates. */
+    /**
+     * The filter that is enabled whenever TaintToleration is, because it anticipates the not-ready
+     * taints.
+     */
     private static final String READY = "NodeReady";
 
     private final VolumeLookup volumes;
@@ -137,7 +140,9 @@ final class ProfileFactory {
                 .toList();
     }
 
-    /** A list of default constraints replaces the system defaults. */
+    /**
+     * Returns whether the profile's default spread constraints replace this system default plugin.
+     */
     private static boolean isReplaced(ScorePlugin score, PluginArgs args) {
         return args.spread() != null && score instanceof DefaultTopologySpreadScore;
     }

@@ -97,7 +97,7 @@ public final class SchedulerProcess implements AutoCloseable {
         var devices = new InformerDeviceLookup(informers);
         var config = settings.config();
         var extenders = extenders(config.extenders());
-        // This adds four informers, which most clusters do not need.
+        // Start the four informers for default selectors only if a profile needs them.
         var siblings =
                 config.listsDefaultSpreads()
                         ? new InformerDefaultSelectorLookup(informers)

@@ -89,7 +89,7 @@ public final class SchedulingQueue {
         ready.put(newer.uid(), refreshed);
     }
 
-    /** A change to the Pod's requirements may make it schedulable. */
+    /** Updates an unschedulable Pod, and requeues it if its requirements changed. */
     private void refreshUnschedulable(QueuedPod known, PodInfo newer) {
         if (known.pod().hasSameRequirements(newer)) {
             unschedulable.refresh(newer.uid(), known.withPod(newer));

@@ -25,7 +25,7 @@ public final class NodeReader {
     public static NodeDescription read(Node node) {
         var spec = node.getSpec();
         var allocatable = new HashMap<>(allocatable(node.getStatus()));
-        // A Node limit, not a resource that Pods request.
+        // "pods" is the Node's Pod limit, not a resource that Pods request.
         Quantity pods = allocatable.remove("pods");
         return new NodeDescription(
                 node.getMetadata().getName(),

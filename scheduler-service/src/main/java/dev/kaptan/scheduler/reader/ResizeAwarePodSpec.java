@@ -25,7 +25,10 @@ final class ResizeAwarePodSpec {
 
     private ResizeAwarePodSpec() {}
 
-    /** Returns the Pod's own spec unless a resize is pending. */
+    /**
+     * Returns a copy of the spec with the effective requests, or the spec itself if no resize is
+     * pending.
+     */
     static PodSpec of(Pod pod) {
         if (pod.getStatus() == null || isSettled(pod)) {
             return pod.getSpec();
@@ -57,7 +60,7 @@ final class ResizeAwarePodSpec {
                                 && (given == null || same(requested.get(name), given.get(name))));
     }
 
-    /** Compares the string forms, which is cheap and nearly always sufficient. */
+    /** Compares quantities as strings, which is cheap but treats 1 and 1000m as different. */
     private static boolean same(@Nullable Quantity one, @Nullable Quantity other) {
         return one == null || other == null
                 ? one == other

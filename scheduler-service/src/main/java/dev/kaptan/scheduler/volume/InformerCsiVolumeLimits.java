@@ -30,7 +30,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
     private final Store<CSINode> nodes;
     private final Store<VolumeAttachment> attachments;
 
-    /** Must be created before the informers start. */
+    /** Registers the required informers. Call this before the informers start. */
     public InformerCsiVolumeLimits(SharedInformers informers) {
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();

@@ -30,7 +30,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
     private final Store<StorageClass> classes;
     private final StorageCapacityLookup capacity;
 
-    /** Must be created before the informers start. */
+    /** Registers the required informers. Call this before the informers start. */
     public InformerVolumeLookup(SharedInformers informers) {
         claims = informers.of(PersistentVolumeClaim.class).store();
         classes = informers.of(StorageClass.class).store();
@@ -124,7 +124,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
         return volume != null && !volume.isEmpty();
     }
 
-    /** Returns null for a claim with immediate binding. */
+    /** Returns null unless the claim is unbound and uses {@code WaitForFirstConsumer}. */
     private @Nullable DelayedBindingClaim delayed(PersistentVolumeClaim claim) {
         var name = StorageClasses.of(claim);
         var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);

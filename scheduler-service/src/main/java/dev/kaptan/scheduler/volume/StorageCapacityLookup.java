@@ -19,7 +19,7 @@ final class StorageCapacityLookup {
     private final Store<CSIDriver> drivers;
     private final Store<CSIStorageCapacity> capacities;
 
-    /** Must be created before the informers start. */
+    /** Registers the required informers. Call this before the informers start. */
     StorageCapacityLookup(SharedInformers informers) {
         drivers = informers.of(CSIDriver.class).store();
         capacities = informers.of(CSIStorageCapacity.class).store();

@@ -8,10 +8,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface VolumeLookup {
 
-    /** The lookup for a cluster without PersistentVolumeClaims. */
+    /** The lookup for a cluster without PersistentVolumeClaims: no Pod has volume requirements. */
     VolumeLookup NONE = pod -> VolumeRequirements.NONE;
 
-    /** Returns the requirements of a Pod that has claims. Takes microseconds. */
+    /** Returns the volume requirements of a Pod that has claims. */
     VolumeRequirements of(PodInfo pod);
 
     /** Returns the names of the Pod's {@code ReadWriteOncePod} claims. */

@@ -187,14 +187,14 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
         }
 
         /**
-         * Registers a counter. Prometheus allows the {@code _total} suffix only on counters, but
-         * etcd also uses it on some gauges.
+         * Registers a counter. Also used for etcd gauges that end in {@code _total}, a suffix that
+         * Prometheus allows only on counters.
          */
         void counter(String name, String what, ToDoubleFunction<StateNode> value) {
             FunctionCounter.builder(name, node, value).description(what).register(registry);
         }
 
-        /** Registers a counter under its go-grpc-prometheus name when a call first occurs. */
+        /** Registers a gRPC call counter under its go-grpc-prometheus name. */
         void calls(GrpcTrafficCounter.CounterKey key, LongAdder count) {
             var name =
                     switch (key.counterType()) {

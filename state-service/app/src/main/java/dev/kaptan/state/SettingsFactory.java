@@ -82,7 +82,7 @@ final class SettingsFactory {
         return directory.toAbsolutePath();
     }
 
-    /** The store may hold secrets, so only the owner may read the directory, as in etcd. */
+    /** Returns mode 0700 on POSIX file systems, as etcd uses, because the data includes Secrets. */
     private static FileAttribute<?>[] ownerOnlyPermissions(Path directory) {
         return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {

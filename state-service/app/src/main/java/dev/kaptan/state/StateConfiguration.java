@@ -57,7 +57,7 @@ class StateConfiguration {
                         .engine(properties, Binder.get(environment));
     }
 
-    /** Overrides Spring Boot's bounded thread pool. */
+    /** Replaces Jetty's bounded thread pool with an unbounded one, and enables TCP keep-alive. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> unboundedServerCustomizer() {
         return factory -> {

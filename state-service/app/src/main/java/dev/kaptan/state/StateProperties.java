@@ -93,7 +93,8 @@ public record StateProperties(
      * @param key the private key of that certificate
      * @param clientCa the CA of client certificates; if absent, none are required
      */
-    // clientCa is a String because an empty Path would bind as null and admit every client.
+    // clientCa is a String because Spring binds an empty Path as null, which would disable client
+    // authentication.
     public record Tls(@Nullable Path certificate, @Nullable Path key, @Nullable String clientCa) {}
 
     /**

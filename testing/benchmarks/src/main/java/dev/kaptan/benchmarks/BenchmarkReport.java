@@ -33,7 +33,7 @@ public final class BenchmarkReport {
     }
 
     /**
-     * Adds a row with a metric from two sets of alternating rounds, and the ratio of the first to
+     * Adds a row that compares a metric between two sets of rounds, with the ratio of the first to
      * the second.
      */
     public <T> BenchmarkReport compare(

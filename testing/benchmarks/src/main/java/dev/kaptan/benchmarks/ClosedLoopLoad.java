@@ -104,7 +104,7 @@ public final class ClosedLoopLoad {
         return System.nanoTime() - start;
     }
 
-    /** A growable primitive array, because boxing would cost more than the measured operation. */
+    /** A growable {@code long} array that avoids boxing during measurements. */
     private static final class GrowableLongArray {
 
         private long[] values = new long[1024];

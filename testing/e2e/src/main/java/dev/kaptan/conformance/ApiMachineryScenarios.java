@@ -133,8 +133,7 @@ final class ApiMachineryScenarios {
     }
 
     /**
-     * The server compacts old revisions after some minutes, and the list then continues from a
-     * newer one.
+     * Checks that an expired continue token gets 410 Gone with a new token that resumes the list.
      */
     private static void compacted(ClusterFixture cluster) throws InterruptedException {
         createTemplates(cluster, 10);

@@ -148,7 +148,7 @@ final class ApiOperationScenarios {
         Expect.that(JsonTrees.contains(response, change), "the status " + change, response);
     }
 
-    /** A watch from an earlier resourceVersion delivers the events since then. */
+    /** Checks that a watch from an earlier resourceVersion delivers the events since then. */
     private void watched(String revision, List<String> names) {
         var events =
                 cluster.get(

@@ -219,7 +219,7 @@ final class ConfigMapAndSecretVolumeScenarios {
         awaitFile(cluster, "data-1", "value-2");
     }
 
-    /** One source is deleted, one is updated, and one is created after the Pod. */
+    /** Checks that optional volumes follow a deleted, an updated and a newly created source. */
     private void optionalUpdates(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "deleted", "data-1", "value-1");
         create(cluster, "updated", "data-1", "value-1");
@@ -279,7 +279,7 @@ final class ConfigMapAndSecretVolumeScenarios {
         PodOutputs.contains(output, "value-1", "de ad fe ef fe ff");
     }
 
-    /** Neither the data nor the immutable flag can be changed, but the object can be deleted. */
+    /** Checks that an immutable object rejects changes to its data and flag, but can be deleted. */
     private void immutable(ClusterFixture cluster) {
         create(cluster, "source", "data-1", "value-1");
         String source = collection(cluster) + "/source";

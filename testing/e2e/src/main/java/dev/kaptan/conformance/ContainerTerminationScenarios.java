@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Conformance tests for container termination and the status that it produces. */
+/** Conformance tests for container termination, init containers and basic container settings. */
 final class ContainerTerminationScenarios {
 
     private static final String MESSAGE =
@@ -91,7 +91,7 @@ final class ContainerTerminationScenarios {
         Expect.same("DONE", terminated(pod).path("message").asString(""), "the message");
     }
 
-    /** A failed container is restarted unless the Pod's restart policy is Never. */
+    /** Checks that a failed container is restarted unless the restart policy is Never. */
     private static void restarts(ClusterFixture cluster) throws InterruptedException {
         String spec =
                 """
@@ -152,7 +152,7 @@ final class ContainerTerminationScenarios {
                         .asString();
         Thread.sleep(1000);
         String output = PodOutputs.of(cluster, "", "", "env");
-        // A busy kubelet may see the Service only after it has started the Pod.
+        // Retry: a busy kubelet may see the Service only after it has started the Pod.
         for (int i = 0; i < 10 && !output.contains("FOOSERVICE_SERVICE_HOST="); i++) {
             cluster.delete(PodFixtures.path(cluster, "pod")).ok();
             PodFixtures.awaitDeleted(cluster, "pod");

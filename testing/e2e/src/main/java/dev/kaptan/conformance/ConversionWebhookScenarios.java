@@ -89,7 +89,7 @@ final class ConversionWebhookScenarios {
         }
     }
 
-    /** Objects stored in either version are returned in the requested version. */
+    /** Checks that objects stored in either version are returned in the requested version. */
     private static void mixed(ClusterFixture cluster) throws Exception {
         try (var webhookServer = WebhookServer.start(cluster);
                 var kind = define(cluster)) {

@@ -39,7 +39,10 @@ final class CrdOpenApiScenarios {
                                 several(cluster, "example.com", "Test", "example.com", "Other")));
     }
 
-    /** Both OpenAPI documents list the kind without constraints, and any field is accepted. */
+    /**
+     * Checks that a CRD without constraints is published in OpenAPI v2 and v3 and accepts any
+     * field.
+     */
     private static void withoutSchema(ClusterFixture cluster) throws InterruptedException {
         try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1")) {
             ClusterFixture.await(

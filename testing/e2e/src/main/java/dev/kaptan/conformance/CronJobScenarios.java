@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Conformance tests for CronJobScenarios. The next Job can be up to a minute away. */
+/** Conformance tests for CronJobs. They may wait up to a minute for the next Job. */
 final class CronJobScenarios {
 
     private static final String PREFIX = "[sig-apps] CronJob should ";

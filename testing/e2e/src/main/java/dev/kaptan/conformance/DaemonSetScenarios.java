@@ -127,7 +127,7 @@ final class DaemonSetScenarios {
                                 == found.at("/status/desiredNumberScheduled").asInt());
     }
 
-    /** Pods that the failed update has not reached are not restarted. */
+    /** Checks that a rollback does not restart the Pods that the failed update did not reach. */
     private static void rollsBack(ClusterFixture cluster) throws InterruptedException {
         String daemon = createDaemonSet(cluster, PodFixtures.SPEC);
         awaitOn(cluster, ClusterNodes.schedulable(cluster));

@@ -69,7 +69,8 @@ final class DisruptionBudgetScenarios {
     }
 
     /**
-     * The controller may overwrite the status at any time, so the test checks the write responses.
+     * Checks status updates and patches by their responses, because the controller may overwrite
+     * the status.
      */
     private static void status(ClusterFixture cluster) throws InterruptedException {
         String budget = createBudget(cluster, "1");

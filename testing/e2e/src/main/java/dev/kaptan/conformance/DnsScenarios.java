@@ -82,7 +82,7 @@ final class DnsScenarios {
                         .formatted(name, spec));
     }
 
-    /** The hosts file contains the Pod's own names, which need no DNS query. */
+    /** Checks that the Pod's own names resolve through its hosts file. */
     private static void hosts(ClusterFixture cluster) throws InterruptedException {
         service(cluster, "headless", "clusterIP: None");
         Set<String> address = Set.of(PodTraffic.start(cluster, "pod", "web", MEMBER));
@@ -120,7 +120,7 @@ final class DnsScenarios {
         return Set.of(service.at("/spec/clusterIP").asString());
     }
 
-    /** Waits until the answer to a non-address query contains the text. */
+    /** Waits until the DNS response for this record type contains the text. */
     private static void query(ClusterFixture cluster, String type, String name, String expectedText)
             throws InterruptedException {
         ClusterFixture.await(

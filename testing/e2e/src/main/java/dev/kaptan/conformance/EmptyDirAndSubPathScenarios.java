@@ -21,7 +21,7 @@ final class EmptyDirAndSubPathScenarios {
         return Stream.concat(empty().stream(), others().stream()).toList();
     }
 
-    /** Covers both media, as root and as a non-root user. */
+    /** Returns the emptyDir tests, for the default medium and tmpfs, as root and non-root. */
     private static List<ConformanceScenario> empty() {
         var all = new ArrayList<ConformanceScenario>();
         all.add(
@@ -164,7 +164,7 @@ final class EmptyDirAndSubPathScenarios {
         Expect.same("podpod", output.strip(), "the output");
     }
 
-    /** Five Pods on one node concurrently mount fifty ConfigMaps each. */
+    /** Checks that five Pods on one node can concurrently mount fifty ConfigMaps each. */
     private static void many(ClusterFixture cluster) throws InterruptedException {
         var names = IntStream.range(0, 50).mapToObj(i -> "map-" + i).toList();
         for (String name : names) {

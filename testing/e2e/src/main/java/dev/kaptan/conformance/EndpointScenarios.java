@@ -54,7 +54,7 @@ final class EndpointScenarios {
         return found;
     }
 
-    /** Returns the addresses and ports in its Endpoints object. */
+    /** Returns the addresses and ports in the Endpoints object {@code test}. */
     static Set<String> endpointsAddresses(ClusterFixture cluster) {
         var found = new TreeSet<String>();
         for (JsonNode subset : cluster.get(cluster.core("endpoints/test")).body().path("subsets")) {

@@ -84,7 +84,10 @@ final class EnvironmentVariableScenarios {
                 PodOutputs.of(cluster, "", env, "env"), "data_1=value-1\n", "p_data_1=value-1\n");
     }
 
-    /** Names may contain any printable character except "=". A shell would drop most of them. */
+    /**
+     * Checks that variable names may contain any printable character except "=". Runs without a
+     * shell, which would drop such variables.
+     */
     private static void named(ClusterFixture cluster, boolean map) throws InterruptedException {
         source(cluster, map, "data-1", "value-1");
         List<String> prefixes = List.of("1-", "$_-", "#@!", "p.q/", "a b~");
@@ -167,7 +170,7 @@ final class EnvironmentVariableScenarios {
                 "MEMORY_REQUEST=33554432\n");
     }
 
-    /** Missing limits default to the node's allocatable resources. */
+    /** Checks that missing limits default to the node's allocatable resources. */
     private static void defaults(ClusterFixture cluster) throws InterruptedException {
         String output = PodOutputs.of(cluster, "", ALL_RESOURCES, "env");
         Expect.that(output.matches("(?s).*CPU_LIMIT=[1-9][0-9]*\n.*"), "CPUs", output);

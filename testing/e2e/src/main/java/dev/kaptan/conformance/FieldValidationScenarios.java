@@ -143,10 +143,7 @@ final class FieldValidationScenarios {
         }
     }
 
-    /**
-     * Unknown fields are preserved, but metadata is validated against its own schema even when
-     * embedded.
-     */
+    /** Checks that embedded metadata is validated even where unknown fields are preserved. */
     private static void embeddedMetadata(ClusterFixture cluster) throws InterruptedException {
         String schema =
                 """

@@ -77,7 +77,10 @@ final class GarbageCollectorScenarios {
                 "its Pods are gone", () -> PodFixtures.notTerminating(cluster, "web").isEmpty());
     }
 
-    /** This test and the following ones wait, so that a wrong deletion has time to happen. */
+    /**
+     * Checks that an orphaning delete keeps the ReplicaSet and its Pods. Pauses so that a wrong
+     * deletion has time to happen.
+     */
     private static void deploymentOrphans(ClusterFixture cluster) throws InterruptedException {
         String deployment = deployment(cluster);
         cluster.delete(deployment, "Orphan");

@@ -181,9 +181,7 @@ final class JobScenarios {
         Expect.same(Set.of("0", "1", "2", "3"), found, "the indexes of the Pods");
     }
 
-    /**
-     * Each container fails on its first run, and its second run finds what the first left behind.
-     */
+    /** Checks that a Job completes when each container fails once and is restarted in place. */
     private static void retried(ClusterFixture cluster) throws InterruptedException {
         String path = cluster.of("batch/v1", "jobs");
         cluster.create(
@@ -214,7 +212,10 @@ final class JobScenarios {
         Expect.same(1, done.at("/status/failed").asInt(), "the failed Pods");
     }
 
-    /** The evicted Pod would run indefinitely. Its replacement finds a variable set and exits. */
+    /**
+     * Checks that a pod failure policy that ignores DisruptionTarget does not count an eviction as
+     * a failure.
+     */
     private static void disrupted(ClusterFixture cluster) throws InterruptedException {
         String path = cluster.of("batch/v1", "jobs");
         cluster.create(
@@ -299,7 +300,7 @@ final class JobScenarios {
         Expect.same("0,1", done.at("/status/completedIndexes").asString(), "the indexes");
     }
 
-    /** All indexes except the first would run indefinitely. */
+    /** Checks that a success policy completes the Job when only index 0 succeeds. */
     private static void oneSucceeds(ClusterFixture cluster, String rule)
             throws InterruptedException {
         String job =

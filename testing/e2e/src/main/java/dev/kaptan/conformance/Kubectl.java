@@ -86,7 +86,7 @@ final class Kubectl implements AutoCloseable {
 
     CommandOutput attempt(String input, String... arguments) throws Exception {
         runs++;
-        // kubectl 1.32 reads a manifest that starts with a brace as JSON.
+        // Prepend "---", because kubectl 1.32 parses a manifest that starts with a brace as JSON.
         Path in = Files.writeString(file("in"), input.isEmpty() ? "" : "---\n" + input);
         Path errors = file("errors");
         Process process = start(in.toFile(), errors.toFile(), arguments);

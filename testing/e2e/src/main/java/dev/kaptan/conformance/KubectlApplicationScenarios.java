@@ -35,7 +35,7 @@ final class KubectlApplicationScenarios {
                 .formatted(name, port);
     }
 
-    /** Two frontends forward requests to a backend, which stores an entry. */
+    /** Runs the guestbook application: two frontends and a backend that stores an entry. */
     private static void guestbook(ClusterFixture cluster, Kubectl kubectl) throws Exception {
         String frontend =
                 """

@@ -115,7 +115,10 @@ final class LimitRangeScenarios {
                                 == 201);
     }
 
-    /** The condition is removed once the replica count fits the quota. */
+    /**
+     * Checks that a ReplicationController has the ReplicaFailure condition while it exceeds a
+     * quota.
+     */
     private static void quotaFailureCondition(ClusterFixture cluster) throws InterruptedException {
         cluster.create(
                 cluster.core("resourcequotas"), "{metadata: {name: two}, spec: {hard: {pods: 2}}}");

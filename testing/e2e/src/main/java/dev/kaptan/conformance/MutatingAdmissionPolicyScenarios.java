@@ -70,7 +70,7 @@ final class MutatingAdmissionPolicyScenarios {
         }
     }
 
-    /** Uses a dry run, so that the name is still free for the next attempt. */
+    /** Creates a Deployment as a dry run, so that the request can be repeated. */
     private static JsonNode create(ClusterFixture cluster) {
         return cluster.create(
                 cluster.of("apps/v1", "deployments") + "?dryRun=All",

@@ -19,7 +19,7 @@ final class MutatingWebhookScenarios {
             "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate ";
     private static final String DRY_RUN = "?dryRun=All";
 
-    /** A schema that declares only the first of two fields. */
+    /** A schema that declares {@code first} but not {@code second}. */
     private static final String FIRST_FIELD_SCHEMA =
             """
             {"type": "object", "properties": {"data": {"type": "object", "properties": {
@@ -72,7 +72,7 @@ final class MutatingWebhookScenarios {
                 () -> cluster.post(path + DRY_RUN, object).body().path("data").has(key));
     }
 
-    /** The second webhook sees the first one's changes. */
+    /** Checks that the second webhook sees the first one's changes. */
     private static void twice(ClusterFixture cluster) throws Exception {
         try (var hooks = WebhookFixture.of(cluster)) {
             registerTwo(hooks, rule("CREATE", "", "configmaps"));
@@ -156,7 +156,7 @@ final class MutatingWebhookScenarios {
         }
     }
 
-    /** Fields that webhooks add are pruned like those that clients send. */
+    /** Checks that unknown fields added by webhooks are pruned. */
     private static void pruned(ClusterFixture cluster) throws Exception {
         try (var kind = CrdFixture.define(cluster, FIRST_FIELD_SCHEMA, "v1");
                 var hooks = WebhookFixture.of(cluster)) {
@@ -177,7 +177,7 @@ final class MutatingWebhookScenarios {
         return cluster.get(objects + "/test").ok().path("data");
     }
 
-    /** An object stored in one version is mutated after the storage version changes. */
+    /** Checks that a webhook still mutates an object after the CRD's storage version changes. */
     private static void versions(ClusterFixture cluster) throws Exception {
         try (var kind = CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1", "v2");
                 var hooks = WebhookFixture.of(cluster)) {

@@ -137,7 +137,7 @@ final class NamespaceScenarios {
                 () -> cluster.get(map).body().path("data").equals(first));
     }
 
-    /** A ConfigMap is not deleted while a finalizer keeps a Pod. */
+    /** Checks that namespace deletion keeps a ConfigMap while a finalizer blocks a Pod. */
     private static void podsFirst(ClusterFixture cluster) throws InterruptedException {
         String pod = PodFixtures.path(cluster, "kept");
         String map = cluster.core("configmaps/needed");

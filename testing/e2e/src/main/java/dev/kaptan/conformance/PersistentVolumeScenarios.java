@@ -110,7 +110,8 @@ final class PersistentVolumeScenarios {
             String volume = VOLUMES + "/" + cluster.unique("one") + "/status";
             Expect.same("Bound", cluster.get(volume).ok().at("/status/phase").asString(), "phase");
             condition(cluster, claim);
-            // These are the only volume status fields that the controller does not own.
+            // Change message and reason, the only status fields that the controller does not
+            // overwrite.
             JsonNode patched =
                     cluster.patch(
                                     volume,
@@ -157,7 +158,7 @@ final class PersistentVolumeScenarios {
                 updated);
     }
 
-    /** No node has the driver, so the Pods stay pending. */
+    /** Checks the API for Pods with inline CSI volumes. The Pods are never scheduled. */
     private static void inline(ClusterFixture cluster) throws InterruptedException {
         String driver = cluster.unique("driver") + ".example.com";
         String drivers = "/apis/storage.k8s.io/v1/csidrivers";

@@ -35,7 +35,7 @@ final class PodNetworkScenarios {
                 .toList();
     }
 
-    /** A Pod on each node must respond. */
+    /** Checks that the client Pod can reach a Pod on each node. */
     private static void reached(ClusterFixture cluster, String protocol, String client)
             throws InterruptedException {
         PodTraffic.client(cluster, client);
@@ -49,7 +49,10 @@ final class PodNetworkScenarios {
         }
     }
 
-    /** Three Pods share a host port on one node, because their addresses or protocols differ. */
+    /**
+     * Checks that three Pods on one node can share a host port if their addresses or protocols
+     * differ.
+     */
     private static void hostPorts(ClusterFixture cluster) throws InterruptedException {
         String node = ClusterNodes.schedulable(cluster).last();
         String address = ClusterNodes.addresses(cluster, node).getFirst();
@@ -74,8 +77,8 @@ final class PodNetworkScenarios {
     }
 
     /**
-     * Containers that mount their own hosts file, and host-network Pods, do not get the managed
-     * file.
+     * Checks that the kubelet manages /etc/hosts, except for host-network Pods and containers that
+     * mount their own.
      */
     private static void hostsFiles(ClusterFixture cluster) throws InterruptedException {
         String spec =

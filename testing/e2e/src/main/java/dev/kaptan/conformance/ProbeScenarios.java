@@ -15,7 +15,7 @@ final class ProbeScenarios {
     private static final String NOT_RESTARTED = PREFIX + "should *not* be restarted with a ";
     private static final String FILE = "exec: {command: [cat, /tmp/health]}";
 
-    /** Long enough for several probes, each of which could restart the container. */
+    /** How long to watch for unexpected restarts; long enough for several probes. */
     private static final long WATCHED_SECONDS = 20;
 
     private ProbeScenarios() {}
@@ -74,7 +74,10 @@ final class ProbeScenarios {
         return "command: [sh, -c, '%s'],".formatted(command);
     }
 
-    /** Returns a {@code grpc.health.v1} server: nginx sends a canned response to every request. */
+    /**
+     * Returns container fields that run nginx as a {@code grpc.health.v1} server that always
+     * reports SERVING.
+     */
     private static String health() {
         String configuration =
                 """
@@ -123,7 +126,10 @@ final class ProbeScenarios {
         PodFixtures.await(cluster, "pod", "is restarted", pod -> restarts(pod) > 0);
     }
 
-    /** The server takes a moment to start listening. */
+    /**
+     * Checks that a passing liveness probe causes no restart. A startup probe waits for the server
+     * to listen.
+     */
     private static void notRestarted(ClusterFixture cluster, String handler, String command)
             throws InterruptedException {
         create(
@@ -149,7 +155,7 @@ final class ProbeScenarios {
                         .map(each -> Instant.parse(each.path("lastTransitionTime").asString()))
                         .findFirst()
                         .orElseThrow();
-        // Both timestamps are truncated to seconds.
+        // Allow 9 s, because both timestamps are truncated to seconds.
         long delay = Duration.between(started, ready).toSeconds();
         Expect.that(delay >= 9, "a delay of 10 s", delay);
         Expect.same(0, restarts(pod), "the restarts");
@@ -167,7 +173,7 @@ final class ProbeScenarios {
         }
     }
 
-    /** The restart backoff doubles each time. */
+    /** Checks that the restart count increases monotonically while the liveness probe fails. */
     private static void restartCountIncreases(ClusterFixture cluster) throws InterruptedException {
         create(cluster, liveness(http("/ok-for/1")), "");
         int seen = 0;

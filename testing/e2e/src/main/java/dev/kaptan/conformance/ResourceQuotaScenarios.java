@@ -141,7 +141,10 @@ final class ResourceQuotaScenarios {
         Expect.that(message.contains("exceeded quota: "), "exceeded quota", message);
     }
 
-    /** Retries, because upstream's API server may use stale usage just after a release. */
+    /**
+     * Retries a create until it succeeds, because upstream's API server may briefly see stale quota
+     * usage.
+     */
     private static void accepted(ClusterFixture cluster, String path, String object)
             throws InterruptedException {
         ClusterFixture.await(
@@ -173,7 +176,10 @@ final class ResourceQuotaScenarios {
         Expect.same(404, cluster.get(path(cluster, "test")).code(), "the code after the deletion");
     }
 
-    /** A status update leaves the spec unchanged, and a spec update appears in the status. */
+    /**
+     * Checks that a status update leaves the spec unchanged and a spec update appears in the
+     * status.
+     */
     private static void status(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "test", "{hard: {cpu: 500m, memory: 500Mi}}");
         String status = path(cluster, "test") + "/status";
@@ -279,7 +285,7 @@ final class ResourceQuotaScenarios {
         awaitUsed(cluster, "test", "requests.cpu", "0");
     }
 
-    /** Each Pod counts only toward the quota of its scope. */
+    /** Checks that each Pod counts only toward the quota of its scope. */
     private static void scopes(ClusterFixture cluster, ScopedPod... all)
             throws InterruptedException {
         for (ScopedPod each : all) {

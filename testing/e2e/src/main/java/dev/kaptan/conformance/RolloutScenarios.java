@@ -43,7 +43,7 @@ final class RolloutScenarios {
                 .orElse(JsonTrees.object());
     }
 
-    /** The second update arrives while the Pods of the first cannot start. */
+    /** Checks that a second update replaces a rollout whose Pods cannot start. */
     private static void rollover(ClusterFixture cluster) throws InterruptedException {
         String deployment = createDeployment(cluster, 2, "minReadySeconds: 1,");
         PodFixtures.awaitRunning(cluster, "web", 2);
@@ -71,7 +71,7 @@ final class RolloutScenarios {
                 "the replicas of the beginning");
     }
 
-    /** Both ReplicaSets of a stuck rollout scale in proportion to their sizes. */
+    /** Checks that both ReplicaSets of a stuck rollout scale in proportion to their sizes. */
     private static void proportion(ClusterFixture cluster) throws InterruptedException {
         String deployment =
                 createDeployment(

@@ -55,7 +55,10 @@ final class RuntimeClassScenarios {
         expectRejected(cluster, name);
     }
 
-    /** The API server may use a stale cache for a moment. */
+    /**
+     * Returns whether a Pod with this RuntimeClass is rejected. Uses a dry run, so callers can
+     * poll.
+     */
     private static boolean isRejected(ClusterFixture cluster, String runtimeClass) {
         return cluster.send(
                                 "POST",
@@ -68,7 +71,10 @@ final class RuntimeClassScenarios {
                 == 403;
     }
 
-    /** Whether the Pod starts depends on the container runtime's handlers. */
+    /**
+     * Checks that a Pod with a RuntimeClass is scheduled and gets its overhead. The Pod need not
+     * start.
+     */
     private static void schedules(ClusterFixture cluster, String overhead)
             throws InterruptedException {
         String name = cluster.unique("runtime");

@@ -70,7 +70,7 @@ final class SchedulingScenarios {
                 .formatted(resource, amount);
     }
 
-    /** Returns a Pod spec that requests this many units. */
+    /** Returns a Pod spec that requests this amount of the extended resource. */
     private static String requesting(String resource, int amount, String more) {
         return """
         {terminationGracePeriodSeconds: 0, %s containers: [{name: main, image: 'nginx:1.27',
@@ -126,7 +126,7 @@ final class SchedulingScenarios {
         awaitUnschedulable(cluster, "selecting");
     }
 
-    /** The first Pod occupies the port on all addresses of its node. */
+    /** Checks that a host port on 0.0.0.0 conflicts with the same port on 127.0.0.1. */
     private static void portConflict(ClusterFixture cluster) throws InterruptedException {
         String spec =
                 """
@@ -141,7 +141,9 @@ final class SchedulingScenarios {
         awaitUnschedulable(cluster, "second");
     }
 
-    /** Fills a node's units with a Pod without priority, then preempts it with another Pod. */
+    /**
+     * Exhausts a node's extended resource, preempts the Pod without priority, and returns that Pod.
+     */
     private static JsonNode preempt(ClusterFixture cluster, String preemptor, String finalizers)
             throws InterruptedException {
         var displaced = new ArrayDeque<JsonNode>();
@@ -189,7 +191,10 @@ final class SchedulingScenarios {
         Expect.same(404, victim.path("code").asInt(), "the code");
     }
 
-    /** A finalizer keeps the Pod, so that its final status can be read. */
+    /**
+     * Checks that a preempted Pod gets the DisruptionTarget condition. A finalizer keeps the Pod
+     * readable.
+     */
     private static void condition(ClusterFixture cluster) throws InterruptedException {
         withClass(
                 cluster,

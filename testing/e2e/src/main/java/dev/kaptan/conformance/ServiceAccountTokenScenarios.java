@@ -45,7 +45,7 @@ final class ServiceAccountTokenScenarios {
                 "{metadata: {name: %s}%s}".formatted(name, fields));
     }
 
-    /** The Pod's automount setting wins. If it is unset, the ServiceAccount's applies. */
+    /** Checks that the Pod's automount setting overrides the ServiceAccount's. */
     private static void automountPrecedence(ClusterFixture cluster) {
         account(cluster, "silent", "");
         account(cluster, "always", ", automountServiceAccountToken: true");
@@ -146,7 +146,7 @@ final class ServiceAccountTokenScenarios {
         return Base64.getUrlDecoder().decode(text);
     }
 
-    /** A service account can discover the keys that verify its own token. */
+    /** Checks that a service account can discover the keys that verify its token. */
     private static void discovered(ClusterFixture cluster) throws GeneralSecurityException {
         account(cluster, "tester", "");
         String token =

@@ -95,7 +95,7 @@ final class ServiceTrafficScenarios {
         PodTraffic.awaitNoResponse(cluster, "tcp/test/80");
     }
 
-    /** Each Pod exposes one of the Service's two named ports. */
+    /** Checks that each Service port reaches only the Pod that exposes its named target port. */
     private static void ports(ClusterFixture cluster) throws InterruptedException {
         PodTraffic.client(cluster, "");
         create(
@@ -197,7 +197,10 @@ final class ServiceTrafficScenarios {
         awaitEverywhere(cluster, "one:80");
     }
 
-    /** The update sets only the new type and leaves clearing IPs and ports to the server. */
+    /**
+     * Changes the Service to ExternalName. The API server must clear its cluster IPs and node
+     * ports.
+     */
     private static void toExternal(ClusterFixture cluster, String type)
             throws InterruptedException {
         PodTraffic.client(cluster, "");
@@ -262,7 +265,7 @@ final class ServiceTrafficScenarios {
         awaitOne(cluster, target);
     }
 
-    /** Uses manually managed EndpointSlices, one for each of two ports. */
+    /** Checks a Service with two manually managed EndpointSlices that use different ports. */
     private static void slices(ClusterFixture cluster, String first, String second)
             throws InterruptedException {
         PodTraffic.client(cluster, "");

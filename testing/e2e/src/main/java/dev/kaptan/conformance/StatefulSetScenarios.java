@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Conformance tests for StatefulSetScenarios and the order of their Pods. */
+/** Conformance tests for StatefulSets and the order of their Pods. */
 final class StatefulSetScenarios {
 
     /** A Pod spec with a readiness gate, so that the test controls when the Pod is ready. */

@@ -81,7 +81,10 @@ final class SubPathExprScenarios {
                 .ok();
     }
 
-    /** Without the annotation the path would start with a slash. */
+    /**
+     * Checks that a Pod whose subpath expands to an absolute path starts once its annotation is
+     * set.
+     */
     private static void repaired(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "", ANNOTATION);
         awaitRejection(cluster);

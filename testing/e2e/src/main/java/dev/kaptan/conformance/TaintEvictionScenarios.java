@@ -88,7 +88,7 @@ final class TaintEvictionScenarios {
         return apiReply.code() == 200 && !apiReply.body().path("metadata").has("deletionTimestamp");
     }
 
-    /** The taint is removed well before the toleration expires, and the Pod outlives that time. */
+    /** Checks that removing the taint before the toleration expires cancels the eviction. */
     private static void cancelled(ClusterFixture cluster) throws InterruptedException {
         int seconds = 20;
         withNode(

@@ -64,7 +64,7 @@ final class ValidatingAdmissionPolicyScenarios {
         }
     }
 
-    /** Uses a dry run, so that nothing starts before the policy takes effect. */
+    /** Creates a Deployment as a dry run, so that no Pods start before the policy takes effect. */
     private static ApiReply create(ClusterFixture cluster, int replicas) {
         return cluster.post(
                 "/apis/apps/v1/namespaces/" + cluster.namespace() + "/deployments?dryRun=All",

@@ -71,7 +71,7 @@ final class WebhookConfigurationScenarios {
                 resources);
     }
 
-    /** Both validating and mutating webhooks can reject a request. */
+    /** Returns a fixture whose {@code /refuse} handler denies every request. */
     private static WebhookFixture rejectingWebhooks(ClusterFixture cluster) throws Exception {
         return WebhookFixture.of(cluster).handle("/refuse", request -> WebhookFixture.deny("no"));
     }

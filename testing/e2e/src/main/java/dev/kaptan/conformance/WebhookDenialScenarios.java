@@ -49,7 +49,7 @@ final class WebhookDenialScenarios {
                 .formatted(name, value);
     }
 
-    /** Denies objects that contain the forbidden word, including on deletion. */
+    /** Denies a request if its object, or the old object of a DELETE, contains {@link #BAD}. */
     private static ObjectNode review(JsonNode request) {
         String part =
                 request.path("operation").asString().equals("DELETE") ? "oldObject" : "object";
@@ -65,7 +65,9 @@ final class WebhookDenialScenarios {
                 apiReply.body().path("message").asString().contains(expected), expected, apiReply);
     }
 
-    /** A configuration takes effect shortly after it is written. */
+    /**
+     * Waits until the webhook denies the object; a new configuration takes effect after a delay.
+     */
     private static void awaitEnforced(ClusterFixture cluster, String path, String object)
             throws InterruptedException {
         ClusterFixture.await(
@@ -104,7 +106,7 @@ final class WebhookDenialScenarios {
         }
     }
 
-    /** The namespace selector excludes other namespaces. */
+    /** Checks that the webhook does not apply to other namespaces. */
     private static void otherNamespace(ClusterFixture cluster) {
         String other = cluster.unique("other");
         cluster.create("/api/v1/namespaces", "{metadata: {name: %s}}".formatted(other));
@@ -171,7 +173,7 @@ final class WebhookDenialScenarios {
             JsonNode good = cluster.post(objects, kind.object("v1", "test", "")).ok();
             expectRejection(
                     cluster.put(objects + "/test", ((ObjectNode) good).put("data", BAD)), "custom");
-            // The webhook admits only the update that adds the marker which makes it deny deletion.
+            // The webhook denies deleting the object until it has the label free=yes.
             String kept = objects + "/kept";
             hooks.handle(
                     "/keep",
@@ -228,7 +230,7 @@ final class WebhookDenialScenarios {
         }
     }
 
-    /** The webhook takes two seconds, which is between the timeouts of one and ten seconds. */
+    /** Checks webhook timeouts of one and ten seconds against a webhook that takes two. */
     private static void timeouts(ClusterFixture cluster) throws Exception {
         String maps = cluster.core("configmaps") + DRY_RUN;
         String rule = rule("CREATE", "", "configmaps");
@@ -286,7 +288,10 @@ final class WebhookDenialScenarios {
         }
     }
 
-    /** Otherwise a broken webhook could not be removed. */
+    /**
+     * Checks that webhooks do not apply to webhook configurations, so that a broken webhook can be
+     * removed.
+     */
     private static void cannotBlockConfigurations(ClusterFixture cluster) throws Exception {
         String everything =
                 rule(

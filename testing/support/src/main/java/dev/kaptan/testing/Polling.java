@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public final class Polling {
 
-    /** Only failing tests wait this long, so it allows for a heavily loaded host. */
+    /** The default timeout. It is generous because only failing tests wait this long. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration INTERVAL = Duration.ofMillis(20);

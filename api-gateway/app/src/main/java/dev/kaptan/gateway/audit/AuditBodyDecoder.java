@@ -52,7 +52,9 @@ final class AuditBodyDecoder {
         }
     }
 
-    /** Subresources are not decoded, except status, because they have their own types. */
+    /**
+     * Returns null for lists and for subresources other than status, which have their own types.
+     */
     private static @Nullable JsonNode protobuf(byte[] body, RequestInfo info, boolean list) {
         var kind =
                 BuiltInKinds.kinds()

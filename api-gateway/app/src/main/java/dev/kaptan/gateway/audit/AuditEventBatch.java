@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A batch of audit events.
  *
- * @param json an {@code audit.k8s.io/v1 AuditEventBatch}
+ * @param json an {@code audit.k8s.io/v1 EventList}
  * @param events the number of events
  * @param bytes their size in the buffer
  */

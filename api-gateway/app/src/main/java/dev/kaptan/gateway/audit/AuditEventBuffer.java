@@ -110,7 +110,10 @@ final class AuditEventBuffer {
         }
     }
 
-    /** A single event may exceed the batch size limit. */
+    /**
+     * Removes the next batch of events. It includes the first one even if that exceeds the size
+     * limit.
+     */
     private List<byte[]> take() {
         var events = new ArrayList<byte[]>();
         long bytes = 0;

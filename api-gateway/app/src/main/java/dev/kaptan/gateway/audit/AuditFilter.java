@@ -137,8 +137,8 @@ public final class AuditFilter implements Filter, AutoCloseable {
     }
 
     /**
-     * Returns the exception instead of throwing it, because a scope propagates only one exception
-     * type and a filter chain throws two.
+     * Runs the chain and returns its checked exception, because {@code ScopedValue} can propagate
+     * only one exception type.
      */
     private static @Nullable Exception invokeChain(
             FilterChain chain, ServletRequest request, ServletResponse response) {

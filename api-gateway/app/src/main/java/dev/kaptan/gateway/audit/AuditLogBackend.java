@@ -66,9 +66,9 @@ final class AuditLogBackend implements AuditBackend {
     }
 
     /**
-     * Opens the file with owner-only permissions, because it may contain objects. It uses a stream,
-     * because a channel would lose the event of an interrupted request, and clients can cause
-     * interrupts at will.
+     * Opens the file with owner-only permissions, because events may contain API objects. Returns a
+     * stream, because an interrupt, which clients can cause, would close a channel and lose the
+     * event.
      */
     private static FileOutputStream open(Path path) throws IOException {
         var mode = PosixFilePermissions.fromString("rw-------");
@@ -142,7 +142,7 @@ final class AuditLogBackend implements AuditBackend {
         }
     }
 
-    /** A request that completes later reopens the file. */
+    /** Closes the file. A later write reopens it. */
     @Override
     public void close() {
         lock.lock();

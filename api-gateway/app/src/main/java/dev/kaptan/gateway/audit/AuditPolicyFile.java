@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /**
  * Reads <a href="https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/">upstream's
- * audit policy file</a>. It rejects every error, because one could silently suppress events.
+ * audit policy file</a> strictly, because an ignored mistake could suppress events.
  */
 final class AuditPolicyFile {
 

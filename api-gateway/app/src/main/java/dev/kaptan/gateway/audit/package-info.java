@@ -1,6 +1,6 @@
 /**
- * Audit logging of API requests according to upstream's audit policy. Without a policy, it is not
- * in the request path at all.
+ * Audit logging of API requests according to upstream's audit policy. Without a policy, no audit
+ * filter is installed.
  */
 @NullMarked
 package dev.kaptan.gateway.audit;

@@ -27,7 +27,7 @@ public final class EngineStarter
             new StartingApiServer("the store has not been contacted yet");
     private volatile boolean closed;
 
-    /** A repeated failure is logged only once. */
+    /** The last logged failure, so that repetitions are not logged. */
     private String lastLogged = "";
 
     private final IntFunction<ApiServer> engine;
@@ -93,7 +93,10 @@ public final class EngineStarter
         return false;
     }
 
-    /** An engine that starts later would miss the announcement, so it is closed immediately. */
+    /**
+     * Announces the shutdown to the engine. An engine that finishes starting later is closed at
+     * once.
+     */
     @Override
     public synchronized void announceShutdown() {
         closed = true;

@@ -20,16 +20,14 @@ import javax.net.ssl.SSLException;
 /** Opens gRPC channels to the first reachable etcd member, or to an in-process store. */
 final class EtcdChannelFactory {
 
-    /**
-     * The same as in upstream's client. etcd rejects pings more frequent than every five seconds.
-     */
+    /** The keepalive interval of upstream's client. etcd rejects intervals under five seconds. */
     private static final long KEEP_ALIVE_SECONDS = 30;
 
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
 
     /**
-     * Members are tried in sequence. The address of a deleted Pod never responds, and Netty would
-     * wait 30 seconds for it. This timeout allows for one lost packet.
+     * Short, so that an unresponsive member does not delay trying the next one for Netty's default
+     * 30 seconds. It allows for one lost packet.
      */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 

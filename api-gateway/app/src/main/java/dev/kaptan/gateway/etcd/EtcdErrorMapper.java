@@ -52,10 +52,7 @@ final class EtcdErrorMapper {
         };
     }
 
-    /**
-     * gRPC puts entire stack traces into descriptions, and only the first cause is useful to a
-     * reader.
-     */
+    /** Returns the status description without the stack traces that gRPC appends. */
     private static String description(Status status) {
         var description = String.valueOf(status.getDescription());
         var cause = CONNECTION.matcher(description);

@@ -15,10 +15,10 @@ final class EtcdLeaseManager {
     /** The maximum time for which a lease is reused. Keys may outlive their TTL by this much. */
     private static final long REUSE_SECONDS = 60;
 
-    /** A key also may not outlive its TTL by more than this percentage. */
+    /** Also limits lease reuse to this percentage of the TTL. */
     private static final long REUSE_PERCENT = 5;
 
-    /** Keeps the write that revokes one lease small. */
+    /** Limits the number of keys that one lease revocation deletes. */
     private static final int KEYS_PER_LEASE = 1000;
 
     private final EtcdUnaryCalls calls;

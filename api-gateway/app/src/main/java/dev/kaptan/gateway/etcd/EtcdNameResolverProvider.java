@@ -40,10 +40,10 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
     /** How long a hanging DNS lookup for one member may delay the others. */
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Concurrent failures on one member cause only one rotation. */
+    /** Ensures that concurrent failures on one member cause only one rotation. */
     private static final Duration MIN_ROTATION_INTERVAL = Duration.ofSeconds(1);
 
-    /** Blocks until the DNS server responds. */
+    /** A blocking DNS resolver. */
     interface NameService {
         InetAddress[] addresses(String host) throws UnknownHostException;
     }
@@ -141,7 +141,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
                     try {
                         resolveAll(current);
                     } catch (RejectedExecutionException closing) {
-                        // The caller has given up.
+                        // The channel is closing, so the result is not needed.
                     }
                 });
             }

@@ -165,7 +165,7 @@ public final class EtcdStore implements KeyValueStore {
         executor.shutdownNow();
     }
 
-    /** Waits for the channel, because its remaining callbacks run on the executor. */
+    /** Waits for the channel to terminate, because its remaining callbacks need the executor. */
     private static void awaitTermination(ManagedChannel channel) {
         try {
             channel.awaitTermination(2, TimeUnit.SECONDS);

@@ -53,7 +53,10 @@ final class EtcdWatch {
         return deliverEvents(response.getEventsList());
     }
 
-    /** A response may contain several revisions, but a revision is never split across responses. */
+    /**
+     * Delivers events grouped by revision; etcd never splits a revision across responses. Returns
+     * false if the watch has failed.
+     */
     private boolean deliverEvents(List<dev.kaptan.etcd.api.Event> events) {
         var group = new ArrayList<Event>();
         long revision = events.getFirst().getKv().getModRevision();
@@ -103,7 +106,7 @@ final class EtcdWatch {
                         reason);
     }
 
-    /** A deleted entry's previous value is lost if the preceding revision has been compacted. */
+    /** Returns the error for a delete event whose previous value has been compacted. */
     private StoreException previousCompacted(long revision) {
         return StoreException.compacted(
                 revision - 1,

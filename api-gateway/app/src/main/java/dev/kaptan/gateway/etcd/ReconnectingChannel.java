@@ -54,7 +54,10 @@ final class ReconnectingChannel {
         return channel;
     }
 
-    /** Must be called for each failure. In-flight calls continue on their current member. */
+    /**
+     * Switches to another member if the current one caused the failure. In-flight calls are not
+     * moved.
+     */
     void onFailure(Throwable cause) {
         if (EtcdErrorMapper.isMemberFailure(cause) && members.rotate()) {
             channel.enterIdle();
@@ -67,8 +70,7 @@ final class ReconnectingChannel {
     }
 
     /**
-     * Requests a connection again: a channel that lost its connection stays idle until the next
-     * call.
+     * Tracks the channel's state and reconnects it, because it would stay idle until the next call.
      */
     private void observe() {
         var state = channel.getState(connected);

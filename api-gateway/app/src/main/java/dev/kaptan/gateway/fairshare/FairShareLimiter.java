@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Shares a limited amount among users. A user may hold at most as much as is still free, so a
- * single user gets half and later users always get some. This is the dynamic queue length threshold
- * rule (Choudhury and Hahne, IEEE/ACM Transactions on Networking, 1998).
+ * Shares a budget, such as memory, among users. A user who already holds more than is still free is
+ * refused, so one user gets about half and some is left for others. This is the dynamic queue
+ * length threshold rule (Choudhury and Hahne, IEEE/ACM Transactions on Networking, 1998).
  */
 public final class FairShareLimiter {
 

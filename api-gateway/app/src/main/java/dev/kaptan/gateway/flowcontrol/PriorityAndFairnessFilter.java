@@ -127,7 +127,7 @@ public final class PriorityAndFairnessFilter implements Filter {
                 "Too many requests, please try again later.", RETRY_AFTER_SECONDS);
     }
 
-    /** The overall request timeout also ends the wait, with an interrupt. */
+    /** Returns false if the queue wait times out. The request timeout interrupts the wait. */
     private boolean await(SeatTicket ticket) throws IOException {
         try {
             return gate.await(ticket, maxQueueWaitNanos);

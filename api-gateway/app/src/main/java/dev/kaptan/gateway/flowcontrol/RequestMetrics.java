@@ -97,7 +97,7 @@ public final class RequestMetrics
 
     public RequestMetrics(MeterRegistry meters) {
         this.meters = meters;
-        // registered early so that rates include the first termination
+        // Registers the counter at zero, so that rates include the first termination.
         terminations(RequestLabels.OTHER, 429);
     }
 
@@ -119,7 +119,10 @@ public final class RequestMetrics
         }
     }
 
-    /** A 429 for an eviction comes from a disruption budget, not from overload protection. */
+    /**
+     * Returns whether the server timed out or shed the request. A 429 for an eviction comes from a
+     * PodDisruptionBudget instead.
+     */
     private static boolean isTermination(RequestLabels requestLabels, int code) {
         return code == 504 || (code == 429 && !requestLabels.subresource.equals("eviction"));
     }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Handles all API paths: passes each request to the engine and writes its response. */
 public final class ApiHandler implements HttpRequestHandler {
 
-    /** Smaller responses are not counted, because the request concurrency limit bounds them. */
+    /** Smaller responses bypass the memory budget, because the concurrency limit bounds them. */
     private static final int COUNTED_FROM_BYTES = 16 * 1024;
 
     private static final int RETRY_AFTER_SECONDS = 1;
@@ -78,7 +78,10 @@ public final class ApiHandler implements HttpRequestHandler {
         }
     }
 
-    /** A client that does not read pins its response in memory, so the total is bounded. */
+    /**
+     * Writes a response within the memory budget, or fails with 429. A slow client keeps its
+     * response in memory.
+     */
     private void write(
             ApiResponse.Document document, HttpServletRequest request, HttpServletResponse response)
             throws IOException {

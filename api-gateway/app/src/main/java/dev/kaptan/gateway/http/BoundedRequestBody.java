@@ -63,8 +63,7 @@ final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
     }
 
     /**
-     * Drains the body, because a client that is disconnected while sending may never read the
-     * error.
+     * Drains the body, because a client whose upload is cut off may never read the error response.
      */
     private static void discard(InputStream in) throws IOException {
         in.skip(DISCARDED_BYTES);

@@ -19,7 +19,7 @@ final class DocumentResponseWriter {
     /** Upstream's threshold, below which compression costs more time than it saves. */
     private static final int COMPRESSED_FROM_BYTES = 128 * 1024;
 
-    /** The same user agents as in upstream. */
+    /** The user agents that get indented JSON by default, as in upstream. */
     private static final List<String> PRETTY_USER_AGENTS = List.of("curl", "Wget", "Mozilla/5.0");
 
     private static final int BUFFER_BYTES = 16 * 1024;

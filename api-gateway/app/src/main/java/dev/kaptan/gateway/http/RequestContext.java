@@ -38,7 +38,9 @@ public record RequestContext(RequestInfo info, QueryParameters query, LongAdder 
         return (RequestContext) request.getAttribute(ATTRIBUTE);
     }
 
-    /** Returns whether a stopping server can wait for the response. A stream may last for hours. */
+    /**
+     * Returns whether shutdown waits for this request. It skips streams, which may last for hours.
+     */
     boolean isAwaitedOnShutdown() {
         return !isLongRunning() || info.verb().equals("watch");
     }

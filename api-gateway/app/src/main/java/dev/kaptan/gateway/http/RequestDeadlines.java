@@ -39,7 +39,6 @@ public final class RequestDeadlines implements AutoCloseable {
         return deadline;
     }
 
-    /** Uses upstream's message. */
     static ApiException timeoutError() {
         return ApiException.timeout("request did not complete within the allotted timeout", 0);
     }
@@ -78,7 +77,10 @@ public final class RequestDeadlines implements AutoCloseable {
             this.atNanos = atNanos;
         }
 
-        /** Returns the remaining nanoseconds, or the maximum value once the deadline has passed. */
+        /**
+         * Interrupts the request if its deadline has passed. Returns the remaining nanoseconds, or
+         * {@code Long.MAX_VALUE} if none remain.
+         */
         private synchronized long interruptIfPassed(long now) {
             if (closed || passed) {
                 return Long.MAX_VALUE;

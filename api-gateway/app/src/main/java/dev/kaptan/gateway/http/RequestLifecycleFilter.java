@@ -117,8 +117,8 @@ public final class RequestLifecycleFilter implements Filter {
     }
 
     /**
-     * Aborts the connection, the only way to signal failure after a partial response. A
-     * disconnected client cannot be notified at all. Jetty would log any other exception type.
+     * Aborts the connection, the only way to signal failure after a partial response. Uses an
+     * exception type that Jetty does not log.
      */
     private static void abortConnection(Throwable thrown, HttpServletRequest request)
             throws IOException {
@@ -140,8 +140,8 @@ public final class RequestLifecycleFilter implements Filter {
     }
 
     /**
-     * Reads a short request body first, as for a successful request. Responding before the end of
-     * the body resets an HTTP/2 stream, and some clients report that error instead.
+     * Drains a short request body before an error response. Otherwise the HTTP/2 stream is reset,
+     * and some clients report the reset instead.
      */
     private static void drainBody(ApiException failure, HttpServletRequest request) {
         long length = request.getContentLengthLong();

@@ -199,7 +199,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
     }
 
     /**
-     * One thread checks the status while the others wait for the result.
+     * Refreshes the plugin's status, unless another thread just did, and returns its error or an
+     * empty string.
      *
      * @param old the expired status
      */
@@ -229,7 +230,7 @@ final class KmsEnvelopeKey implements EncryptionKey {
                             ? new CurrentSeed(now.cipher(), now.head(), end)
                             : newSeed(status.getKeyId(), end);
         } catch (StatusRuntimeException | GeneralSecurityException e) {
-            // gRPC appends the stack traces of earlier failures
+            // Keeps only the first line, because gRPC appends stack traces.
             failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             LOG.warn("The KMS plugin {} is not healthy: {}", name, failure);
         }
@@ -308,8 +309,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
     }
 
     /**
-     * Distinguishes a lost key, which makes its values unreadable, from an unhealthy or overloaded
-     * plugin, which only causes a delay. A plugin that is known to be unhealthy is not called.
+     * Decrypts a value's seed with the plugin. Fails as unavailable while the plugin is unhealthy,
+     * and reports the key as lost once a healthy plugin has rejected it for {@code lostKeyTimeout}.
      */
     private DecryptedSeed decrypted(EncryptedObject head) {
         HealthStatus last = lastStatus;

@@ -20,7 +20,10 @@ public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
 
     private record PluginSettings(String name, Path socket, Duration timeout) {}
 
-    /** Key vaults briefly reject calls right after they start or when they throttle. */
+    /**
+     * How long a plugin must reject a key before it counts as lost. A KMS may briefly reject calls
+     * at startup or when throttling.
+     */
     private static final Duration LOST_KEY_TIMEOUT = Duration.ofSeconds(30);
 
     private final LongSupplier nanoClock;
@@ -42,7 +45,7 @@ public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
         return new KmsPluginPool(nanoClock, LOST_KEY_TIMEOUT);
     }
 
-    /** Creates a pool for commands, which report unreadable values and continue with the rest. */
+    /** Creates a pool for CLI commands, where a key counts as lost at the first rejection. */
     public static KmsPluginPool forCommand() {
         return forCommand(System::nanoTime);
     }

@@ -117,7 +117,7 @@ final class BackendConnection implements AutoCloseable {
         return response;
     }
 
-    /** Prevents header injection through line breaks in client input. */
+    /** Rejects control characters, which would let clients inject headers. */
     private static String requireNoControlChars(String text) {
         if (text.chars().anyMatch(c -> c < ' ' && c != '\t' || c == 0x7f)) {
             throw new IllegalArgumentException("control characters in a request to a node");
@@ -143,7 +143,7 @@ final class BackendConnection implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // The connection is discarded regardless of its state.
+            // A failure to close does not matter, because the connection is discarded.
             return;
         }
     }

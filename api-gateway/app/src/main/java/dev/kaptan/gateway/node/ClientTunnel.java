@@ -21,8 +21,7 @@ final class ClientTunnel {
     private ClientTunnel() {}
 
     /**
-     * Confirms the upgrade to the client with the headers that are already set, and starts the
-     * tunnel.
+     * Sends 101 Switching Protocols with the headers that are already set, and starts the tunnel.
      */
     static void start(
             HttpServletRequest request,

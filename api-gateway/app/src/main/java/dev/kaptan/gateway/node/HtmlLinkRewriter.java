@@ -110,7 +110,7 @@ final class HtmlLinkRewriter {
         }
     }
 
-    /** Copies a name and returns its beginning in lowercase. */
+    /** Copies a tag or attribute name and returns it in lowercase, truncated if it is too long. */
     private String name() throws IOException {
         IntPredicate inName = c -> !isSpace(c) && c != '/' && c != '>' && c != '=';
         String name = html.take(inName, MAX_NAME_LENGTH);
@@ -119,7 +119,7 @@ final class HtmlLinkRewriter {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Copies as much of the text as the input matches. */
+    /** Copies input while it matches the text, and returns whether all of the text matched. */
     private boolean passAll(String text) throws IOException {
         for (int i = 0; i < text.length(); i++) {
             if (!html.pass(text.charAt(i))) {

@@ -154,7 +154,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         return all;
     }
 
-    /** As in upstream, the dial error is shown to the user. */
+    /** Returns an error that shows the dial failure to the user, as in upstream. */
     private static ApiException unreachable(NodeStream stream, IOException cause) {
         var text =
                 "Get \"https://%s:%d%s\": %s"

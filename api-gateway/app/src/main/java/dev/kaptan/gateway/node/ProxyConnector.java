@@ -61,7 +61,10 @@ public final class ProxyConnector implements ApiHandler.ProxyHandler {
         }
     }
 
-    /** Pages with relative links need the trailing slash (kubernetes/kubernetes#4958). */
+    /**
+     * Redirects to the path with a trailing slash, which relative links need
+     * (kubernetes/kubernetes#4958).
+     */
     private static void redirectToRoot(HttpServletRequest request, HttpServletResponse response) {
         var query = request.getQueryString();
         response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);

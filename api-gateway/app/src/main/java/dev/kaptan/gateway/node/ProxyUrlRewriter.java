@@ -42,7 +42,7 @@ record ProxyUrlRewriter(String prefix, Set<String> hosts) {
         return withPrefix(rewritten.toString());
     }
 
-    /** A server that knows the prefix may already have added it. */
+    /** Adds the proxy prefix to a link, unless the backend already did. */
     private String withPrefix(String link) {
         boolean prefixed =
                 link.startsWith(prefix)

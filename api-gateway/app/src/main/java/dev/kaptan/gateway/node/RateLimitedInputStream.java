@@ -12,16 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits a stream to a number of bytes per second. Browser WebSockets have no backpressure and
- * buffer unprocessed data without limit, so a web page passes its rate in the query, and a faster
- * program has to wait.
+ * Limits a stream to a number of bytes per second. Browser WebSockets have no backpressure, so a
+ * web page requests a rate in the query to slow down the sender.
  */
 final class RateLimitedInputStream extends FilterInputStream {
 
     /** The query parameter, a Kaptan extension. */
     private static final String PARAMETER = "bytesPerSecond";
 
-    /** After an idle period, up to this much time's worth of bytes passes immediately. */
+    /** The allowed burst after an idle period, as time at the configured rate. */
     private static final long BURST_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** Sleeps for a number of nanoseconds. */
@@ -56,7 +55,8 @@ final class RateLimitedInputStream extends FilterInputStream {
         if (pace.isEmpty()) {
             return in;
         }
-        // A slower stream would hold its thread long after the client has disconnected.
+        // Enforces a minimum rate, because a slower stream would hold its thread long after the
+        // client has disconnected.
         if (!pace.matches("[1-9]\\d{4,11}")) {
             throw ApiException.badRequest(PARAMETER + " must be at least 10000: " + pace);
         }

@@ -75,7 +75,10 @@ final class RequestBodyForwarder implements AutoCloseable {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Also closes the connection, because a server that has responded may not read the rest. */
+    /**
+     * Stops forwarding and closes the backend connection, because a backend that has responded may
+     * not read the rest of the body.
+     */
     @Override
     public void close() {
         node.close();

@@ -124,7 +124,10 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 requirements(jwt, "userValidationRules", "user", field));
     }
 
-    /** Many providers let users enter an email address that is not theirs. */
+    /**
+     * Requires a check of {@code email_verified} if the user name comes from {@code email}, because
+     * many providers accept unverified addresses.
+     */
     private static void requireVerifiedEmail(ObjectNode jwt, String field) {
         String username = Json.text(jwt, "claimMappings", "username", "expression");
         var all = new ArrayList<>(List.of(username));
@@ -146,7 +149,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
     }
 
     /**
-     * @param prefixed whether a claim requires a prefix, which may be empty
+     * @param prefixed whether a {@code claim} mapping must set {@code prefix}, even if empty
      */
     private static ClaimMapping mapping(
             ObjectNode mappings, String name, String parent, boolean prefixed) {

@@ -92,8 +92,8 @@ final class JwksSource implements JWKSource<SecurityContext> {
     }
 
     /**
-     * Verifies a token, and after a failure once more with fresh keys. Nimbus alone would refresh
-     * only for an unknown key ID, but some providers give a new key the ID of the old one.
+     * Verifies a token, and retries once with refreshed keys if that fails. Nimbus refreshes only
+     * for an unknown key ID, but some providers reuse the ID for a new key.
      */
     Jwt withRefresh(Supplier<Jwt> verification) {
         JWKSet before = keys(noRefresh());

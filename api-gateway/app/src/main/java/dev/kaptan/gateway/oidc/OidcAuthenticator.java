@@ -121,7 +121,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         }
     }
 
-    /** Spring's timestamp validator would apply the clock skew allowance to {@code exp} too. */
+    /** Replaces Spring's timestamp validator, which would allow clock skew for {@code exp} too. */
     private void requireValidTimeAndAudience(Jwt jwt, OidcIssuer issuer) {
         Instant now = clock.instant();
         Instant expires = jwt.getExpiresAt();

@@ -61,7 +61,7 @@ public final class ConfigFileWatcher implements AutoCloseable {
         }
     }
 
-    /** A failure with one file does not affect the others. */
+    /** Polls one value and logs any failure, so that the other files are still polled. */
     private static void poll(ReloadingValue<?> value) {
         try {
             value.poll();

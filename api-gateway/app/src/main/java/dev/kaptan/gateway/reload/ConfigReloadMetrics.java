@@ -52,7 +52,9 @@ public final class ConfigReloadMetrics implements ReloadListener {
         return new OutcomeMeters(count, seconds);
     }
 
-    /** Distinguishes servers without revealing their names. */
+    /**
+     * Returns a hash of the host name, which distinguishes servers without revealing their names.
+     */
     private static String serverHash() {
         return "sha256:" + Sha256.hex("apiserver-" + HostName.get());
     }

@@ -18,7 +18,9 @@ final class AuthenticationFailureThrottle {
     private static final long STEP_MILLIS = 100;
     private static final long MAX_DELAY_MILLIS = 1000;
 
-    /** Failures beyond this number are not delayed, because each delayed one holds a connection. */
+    /**
+     * The maximum number of responses that are delayed at once, because each holds a connection.
+     */
     private static final int MAX_WAITING = 1000;
 
     private static final int MAX_ADDRESSES = 10_000;

@@ -73,7 +73,10 @@ final class AuthenticationFilter implements Filter {
         return new UserAuthenticationToken(User.anonymous(), null);
     }
 
-    /** Adds to {@code rejected} why credentials are invalid. The reason is not for the client. */
+    /**
+     * Returns the authenticated user, or null. Adds the reason for invalid credentials to {@code
+     * rejected}, which clients must not see.
+     */
     private @Nullable UserAuthenticationToken verify(
             @Nullable Authentication credentials, List<String> rejected) {
         if (credentials == null) {

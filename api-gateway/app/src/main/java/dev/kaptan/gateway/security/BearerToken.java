@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.core.authority.AuthorityUtils;
 
-/** An unverified bearer token. It is not the principal, because Spring Security logs principals. */
+/**
+ * An unverified bearer token. The token is not exposed as the principal, because Spring Security
+ * logs principals.
+ */
 final class BearerToken extends AbstractAuthenticationToken {
 
     private static final long serialVersionUID = 1L;

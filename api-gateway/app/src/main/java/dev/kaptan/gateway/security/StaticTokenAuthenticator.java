@@ -74,7 +74,6 @@ public final class StaticTokenAuthenticator implements TokenAuthenticator {
         return fields;
     }
 
-    /** Static tokens are valid only for this API server. */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         var user = users.get(token);

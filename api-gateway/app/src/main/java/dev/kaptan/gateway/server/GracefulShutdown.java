@@ -19,8 +19,8 @@ import java.time.Duration;
 public final class GracefulShutdown implements SmartLifecycle {
 
     /**
-     * A client may be about to send a request on a connection that it believes is open. The server
-     * therefore waits this long after the last response, unless all connections are closed.
+     * How long shutdown waits after the last response while connections are open, because a client
+     * may be about to send another request.
      */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(50);
 

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
  */
 final class HttpsConnectorFactory {
 
-    /** A client multiplexes all its informers over one connection. */
+    /** High, because a client multiplexes all its informers over one connection. */
     private static final int STREAMS_PER_CONNECTION = 1000;
 
     /**
@@ -60,18 +60,23 @@ final class HttpsConnectorFactory {
         var http2 = new HTTP2ServerConnectionFactory(http);
         http2.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
         http2.setRateControlFactory(new WindowRateControl.Factory(CONTROL_FRAMES_PER_SECOND));
-        // Node streams take over the whole connection, which an HTTP/2 stream cannot do.
+        // Disables WebSocket over HTTP/2 (RFC 8441), because node streams take over the whole
+        // connection.
         http2.setConnectProtocolEnabled(false);
         return http2;
     }
 
-    /** We decode paths ourselves, as Go does, because names may contain any encoded character. */
+    /**
+     * Disables Jetty's URI checks, because names may contain any encoded character. The gateway
+     * decodes paths itself, as Go does.
+     */
     private static HttpConfiguration httpConfiguration() {
         var http = new HttpConfiguration();
         http.setUriCompliance(UriCompliance.UNSAFE);
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(HEADER_BYTES);
-        // Through load balancers, clients use addresses and names that no certificate lists.
+        // Disables the SNI host check, because clients of a load balancer use names that the
+        // certificate does not list.
         http.addCustomizer(new SecureRequestCustomizer(false));
         return http;
     }

@@ -34,7 +34,7 @@ public final class InFlightRequests {
         return awaited.get();
     }
 
-    /** Closes each HTTP/1.1 connection after its next response, which announces the close. */
+    /** Adds {@code Connection: close} to the next response of each HTTP/1.1 connection. */
     void disableKeepAlive() {
         closeAfterResponse = true;
     }

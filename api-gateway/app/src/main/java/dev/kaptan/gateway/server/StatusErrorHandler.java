@@ -48,9 +48,8 @@ final class StatusErrorHandler extends ErrorHandler {
     }
 
     /**
-     * Returns whether the request had an empty bearer token, which scripts send if their variable
-     * is empty. HTTP/2 forbids values that end in a space (RFC 9113, 8.2.1), so Jetty rejects and
-     * discards the request, and it cannot proceed as anonymous.
+     * Returns whether Jetty rejected an empty bearer token, as sent by scripts with an unset
+     * variable. HTTP/2 forbids header values that end in a space (RFC 9113, 8.2.1).
      */
     private static boolean isEmptyToken(@Nullable Throwable cause) {
         for (var each = cause; each != null; each = each.getCause()) {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lets a span start a trace with a given ID and always samples it, regardless of the delegate
- * sampler. Other services know the ID but not whether the trace was started.
+ * Always samples a trace that is started with a given ID, because other components add spans to
+ * that ID without knowing the sampling decision. Delegates all other decisions.
  */
 record FixedTraceIdSampler(Sampler delegate) implements Sampler {
 

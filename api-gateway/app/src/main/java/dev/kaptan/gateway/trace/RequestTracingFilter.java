@@ -39,7 +39,7 @@ final class RequestTracingFilter implements Filter {
 
     private static final Set<String> TRUSTED = Set.of(User.MASTERS_GROUP, "system:monitoring");
 
-    /** W3C Trace Context, 3.2.2. */
+    /** The {@code traceparent} header format (W3C Trace Context, 3.2.2). */
     private static final Pattern PARENT =
             Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?");
 
@@ -56,7 +56,6 @@ final class RequestTracingFilter implements Filter {
         this.clock = clock;
     }
 
-    /** A completed request. */
     private record CompletedRequest(
             HttpServletRequest request,
             String auditId,
@@ -93,8 +92,8 @@ final class RequestTracingFilter implements Filter {
     }
 
     /**
-     * Returns the exception instead of throwing it, because a scope propagates only one exception
-     * type and a filter chain throws several.
+     * Runs the chain and returns what it throws, because {@code ScopedValue} can propagate only one
+     * exception type.
      */
     private static @Nullable Throwable invokeChain(
             FilterChain chain, HttpServletRequest request, HttpServletResponse response) {

@@ -13,7 +13,7 @@ public final class StoreCallRecorder {
 
     private static final ScopedValue<StoreCallRecorder> CURRENT = ScopedValue.newInstance();
 
-    /** Limited because deleting a collection makes one call per object. */
+    /** Limits the recorded calls, because a deletecollection makes one per object. */
     private static final int MAX_CALLS = 100;
 
     /**

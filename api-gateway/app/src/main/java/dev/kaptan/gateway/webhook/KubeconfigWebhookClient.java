@@ -25,7 +25,7 @@ public final class KubeconfigWebhookClient {
     private final WebhookKubeconfig server;
     private final ProxyEnvironment proxies;
 
-    /** Created lazily, because it owns a thread and the file may never be used. */
+    /** Created lazily, because it owns a thread and the webhook may never be called. */
     private @Nullable HttpClient client;
 
     private KubeconfigWebhookClient(WebhookKubeconfig server, ProxyEnvironment proxies) {

@@ -28,7 +28,7 @@ public final class WebhookAuthorizer implements Authorizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookAuthorizer.class);
 
-    /** Upstream's limit. Caching longer requests could exhaust memory. */
+    /** Upstream's limit. Responses for longer keys are not cached, to bound memory. */
     private static final int MAX_CACHE_KEY_LENGTH = 10_000;
 
     /**
@@ -127,7 +127,10 @@ public final class WebhookAuthorizer implements Authorizer {
         return denied ? new Decision.Denied(reason) : new Decision.NoOpinion(reason);
     }
 
-    /** Hides the webhook's address from users. It is logged once per outage. */
+    /**
+     * Applies the failure policy and logs the cause once per outage. Users do not see the cause,
+     * which may contain the webhook's address.
+     */
     private Decision onFailure(String why) {
         if (!failing.getAndSet(true)) {
             LOG.warn(

@@ -146,8 +146,8 @@ record WebhookKubeconfig(
     /**
      * Returns the PEM text from {@code field-data} or from the file that {@code field} names.
      *
-     * @param files the files read so far, starting with the kubeconfig, against which paths are
-     *     resolved; the file is added
+     * @param files receives that file; its first element is the kubeconfig, against which paths are
+     *     resolved
      */
     private static String pem(ObjectNode json, String field, List<Path> files) {
         String data = Json.text(json, field + "-data");

@@ -95,8 +95,8 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
     }
 
     /**
-     * Returns null for unknown tokens and those for other audiences. A webhook without audience
-     * support returns no audiences.
+     * Returns null for unknown tokens and those for other audiences. A response without audiences
+     * is accepted.
      */
     private @Nullable Identity identity(JsonNode status) {
         String name = Json.text(status, "user", "username");

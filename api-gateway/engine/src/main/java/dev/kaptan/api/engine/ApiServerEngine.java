@@ -354,7 +354,10 @@ final class ApiServerEngine implements ApiServer {
         }
     }
 
-    /** A client that saw a CRD Established on any server finds its resource on this one, too. */
+    /**
+     * Waits until this server serves the requested CRD, or all CRDs for discovery, because the
+     * client may have seen it Established on another server.
+     */
     private void awaitCrds(RequestInfo info) {
         if (info.resourceRequest()) {
             if (registry.current().find(info.apiGroup(), info.apiVersion(), info.resource()) == null
@@ -371,7 +374,7 @@ final class ApiServerEngine implements ApiServer {
         }
     }
 
-    /** A CRD's group always contains a dot. */
+    /** Returns whether a group could belong to a CRD: it contains a dot and is not built in. */
     private boolean isCustomGroup(String group) {
         return group.contains(".") && resources.kinds().versions(group).isEmpty();
     }

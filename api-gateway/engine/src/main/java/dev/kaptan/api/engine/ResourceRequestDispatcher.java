@@ -115,7 +115,7 @@ record ResourceRequestDispatcher(
                 : part(resource, request, WriteScope.SUBRESOURCE);
     }
 
-    /** Serves a subresource whose representation is the object itself. */
+    /** Serves a subresource that reads and writes the whole object, such as {@code status}. */
     private ApiResponse part(ServedResource resource, ApiRequest request, WriteScope writeScope) {
         return switch (request.info().verb()) {
             case "get" -> get.serve(resource, request);

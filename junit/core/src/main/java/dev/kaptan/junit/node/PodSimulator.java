@@ -122,7 +122,9 @@ final class PodSimulator {
                 .build();
     }
 
-    /** Keeps the conditions set by the scheduler and for readiness gates. */
+    /**
+     * Returns the Pod's updated conditions, keeping those of the scheduler and of readiness gates.
+     */
     private static List<PodCondition> conditions(Pod pod, boolean ready, String now) {
         var desired =
                 Map.of(

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** Builds the Node objects of simulated nodes. */
 final class SimulatedNodeObjects {
-    /** The same as kwok's nodes. */
+    /** The node capacity, the same as in kwok. */
     private static final Map<String, Quantity> CAPACITY =
             Map.of(
                     "cpu", new Quantity("32"),
@@ -45,8 +45,8 @@ final class SimulatedNodeObjects {
     }
 
     /**
-     * Sets the Ready condition. For a lost node it is what the node controller writes after
-     * heartbeats stop.
+     * Sets the Ready condition. A lost node gets the value that the node lifecycle controller would
+     * write.
      */
     static Node withReadiness(Node node, boolean alive, Instant now) {
         return new NodeBuilder(node)

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Responds for simulated nodes when controllers request the directory of a volume or snapshot. No
- * directory is created, because nothing would write to it.
+ * Stubs a simulated node's responses to requests for volume and snapshot directories. No directory
+ * is created.
  */
 public final class SimulatedNodeResponses {
     public static final ProxiedRequestHandler HANDLER = SimulatedNodeResponses::respond;

@@ -1,6 +1,6 @@
 /**
  * Support for a test cluster's API server: store access for reports, and stub responses for
- * requests to nodes. It runs no containers and opens no connections to any.
+ * requests to nodes.
  */
 @NullMarked
 package dev.kaptan.junit.server;

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * #advance} immediately fires those that become due.
  */
 public final class ClusterClock extends Clock implements DelayScheduler, AutoCloseable {
-    /** Delays are capped at this value, so they never fire and their dates stay formattable. */
+    /** The cap on timer delays: effectively never, but without overflowing a date. */
     private static final Duration MAX_DELAY = Duration.ofDays(365_000);
 
     private record Timer(Instant due, long order, Runnable task) {}
@@ -113,7 +113,7 @@ public final class ClusterClock extends Clock implements DelayScheduler, AutoClo
         }
     }
 
-    /** Capped at one day, after which the timer is checked again. */
+    /** Returns the nanoseconds until the due time, capped at one day to avoid overflow. */
     private long nanosUntil(Instant due) {
         var left = Duration.between(instant(), due);
         return (left.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : left).toNanos();

@@ -36,7 +36,7 @@ public final class DeviceSelector {
         }
     }
 
-    /** Creates the environment lazily, because that costs more than compiling the selectors. */
+    /** Creates the CEL environment on first use, because it is expensive. */
     private static final class EnvironmentHolder {
         static final ExpressionEnvironment ENVIRONMENT =
                 ExpressionEnvironment.withBindings(Map.of(VARIABLE, SelectableDevice.TYPE));

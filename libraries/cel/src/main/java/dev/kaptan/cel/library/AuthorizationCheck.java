@@ -31,7 +31,7 @@ public record AuthorizationCheck(
         SUBRESOURCE(AuthorizationCheck.RESOURCE),
         NAMESPACE(AuthorizationCheck.RESOURCE),
         NAME(AuthorizationCheck.RESOURCE),
-        /** The selector of a list request (KEP-4601). */
+        /** The field selector of a list request (KEP-4601). */
         FIELD_SELECTOR(AuthorizationCheck.RESOURCE),
         LABEL_SELECTOR(AuthorizationCheck.RESOURCE);
 

@@ -42,7 +42,7 @@ final class AuthorizerFunctions {
                 RESOURCE + ".(string) " + Decision.TYPE);
         library.add("allowed", (in, budget) -> decision(in).allowed(), Decision.TYPE + ".() bool");
         library.add("reason", (in, budget) -> decision(in).reason(), Decision.TYPE + ".() string");
-        // Kaptan's authorizers decide from memory and do not fail.
+        // Never report an error, because Kaptan's authorizers work in memory and cannot fail.
         library.add("errored", (in, budget) -> false, Decision.TYPE + ".() bool");
         library.add("error", (in, budget) -> "", Decision.TYPE + ".() string");
     }
@@ -59,7 +59,7 @@ final class AuthorizerFunctions {
                 from + ".(string) " + attribute.step);
     }
 
-    /** An empty path or resource would change the meaning of the check. */
+    /** Rejects a blank path or resource, which would change the meaning of the check. */
     private static String requireNonEmpty(Attribute attribute, String value) {
         if (value.isBlank() && (attribute == Attribute.PATH || attribute == Attribute.RESOURCE)) {
             throw new CelException(

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The CEL type conversion functions. */
 final class ConversionFunctions {
-    /** A conversion has a constant cost, so its input must be bounded. */
+    /** The maximum input length for {@code duration()}, which is charged a constant cost. */
     private static final int MAX_DURATION_LENGTH = 100;
 
     private static final double TWO_TO_64 = 0x1p64;

@@ -119,7 +119,7 @@ final class FormatFunction {
                 .toPlainString();
     }
 
-    /** Matches Go's text package: a superscript exponent and always six decimals. */
+    /** Formats like Go's x/text package, with six decimals and a superscript exponent. */
     private static String scientific(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
             return fixed(number, 0);

@@ -114,7 +114,7 @@ final class IpFunctions {
             rejectMapped(ipPrefix.address(), text, prefix);
             return ipPrefix;
         } catch (IllegalArgumentException e) {
-            // Upstream wraps this error twice.
+            // Repeat the prefix, as upstream's message does.
             throw new CelException(prefix + prefix + e.getMessage());
         }
     }

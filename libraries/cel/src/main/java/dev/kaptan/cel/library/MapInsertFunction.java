@@ -22,7 +22,10 @@ final class MapInsertFunction {
                 "(map(K, V), map(K, V)) map(K, V)");
     }
 
-    /** Mutates the map in place, because only the comprehension that builds it can see it. */
+    /**
+     * Inserts an entry, or all entries of a map, in place. Only the enclosing comprehension can see
+     * the map.
+     */
     private static LiteralMap insert(Object[] in) {
         var map = (LiteralMap) in[0];
         if (in.length == 3) {

@@ -97,7 +97,10 @@ final class NamedFormatFunctions {
         return valid ? List.of() : List.of(wrong);
     }
 
-    /** A {@code generateName} prefix may end with a hyphen. */
+    /**
+     * Replaces a trailing hyphen with a letter, because a {@code generateName} prefix may end with
+     * one.
+     */
     private static String maskTrailingDash(String text) {
         return text.length() > 1 && text.endsWith("-")
                 ? text.substring(0, text.length() - 1) + "a"

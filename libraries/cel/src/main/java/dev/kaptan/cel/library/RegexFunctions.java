@@ -20,7 +20,7 @@ public final class RegexFunctions {
     private static final int CACHE_SIZE = 256;
     private static final int MAX_CACHED_LENGTH = 1000;
 
-    /** An LRU cache, because rules reuse the same patterns. */
+    /** An LRU cache of compiled patterns. */
     private static final Map<String, Pattern> PATTERNS =
             Collections.synchronizedMap(
                     new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {

@@ -4,7 +4,7 @@ import dev.kaptan.cel.value.CelException;
 
 import java.util.function.IntFunction;
 
-/** The CEL functions for semantic versions (KEP-5027). */
+/** The CEL functions for semantic versions. */
 final class SemverFunctions {
 
     private static final String TYPE = "kubernetes.Semver";

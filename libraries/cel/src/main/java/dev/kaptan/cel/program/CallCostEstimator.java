@@ -34,7 +34,7 @@ final class CallCostEstimator {
 
     private static final double CHARACTER = RuntimeCallCost.CHARACTER;
 
-    /** An address has 4 to 16 bytes. */
+    /** The size of an IP address in bytes. */
     private static final CostRange ADDRESS = new CostRange(4, 16);
 
     private static final int MAX_FORMAT_PATTERN_LENGTH = 128;

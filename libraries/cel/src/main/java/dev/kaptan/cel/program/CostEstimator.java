@@ -44,7 +44,7 @@ final class CostEstimator {
     private record ComprehensionVariable(
             List<String> path, @Nullable CostRange size, @Nullable ElementSizes elementSizes) {}
 
-    /** The identity for union: any other range replaces both bounds. */
+    /** The initial value for {@code union}: its union with any range is that range. */
     private static final CostRange EMPTY_RANGE = new CostRange(-1, 0);
 
     private final CelAbstractSyntaxTree tree;
@@ -110,7 +110,7 @@ final class CostEstimator {
         return paths.getOrDefault(expression.id(), List.of());
     }
 
-    /** The checker assigns no type to the names of optional fields. */
+    /** Returns the checked type, or dyn if there is none, as for the name of an optional field. */
     private CelType type(CelExpr expression) {
         return tree.getType(expression.id()).orElse(SimpleType.DYN);
     }
@@ -286,7 +286,7 @@ final class CostEstimator {
     @Nullable CostRange declaredSize(List<String> path) {
         DeclaredType type = path.isEmpty() ? null : variables.get(path.getFirst());
         if (type == null && path.size() == 1) {
-            // A type name, as in type(self) == int.
+            // The identifier is a type name, such as int in type(self) == int.
             return CostRange.ZERO;
         }
         for (int index = 1; index < path.size() && type != null; index++) {

@@ -93,7 +93,7 @@ final class ExtensionMacros {
                             first, second, range, ACCUMULATOR, start, condition, step, result));
         }
 
-        /** Guards the step with the filter, which is the third argument if there are four. */
+        /** Makes the loop step conditional on the macro's optional filter argument. */
         CelExpr filtered(CelExpr step) {
             return arguments.size() < 4
                     ? step
@@ -188,7 +188,10 @@ final class ExtensionMacros {
                 comprehensionBuilder.accumulator());
     }
 
-    /** {@code target.hasValue() ? optional.of(bind(variable, target.value())) : none}. */
+    /**
+     * Expands {@code optMap} and {@code optFlatMap}, which apply an expression to an optional's
+     * value if it is present.
+     */
     private static Optional<CelExpr> optMap(
             CelMacroExprFactory factory,
             CelExpr target,

@@ -55,11 +55,11 @@ final class LiteralValidator extends CelExprVisitor {
             case "timestamp" -> literal(call, "timestamp", GoTimes::parse);
             case "format" -> {
                 format(expr, call);
-                // The arguments of format may have different types.
+                // Skip the same-type check, because format's argument list may mix types.
                 return;
             }
             default -> {
-                // Other functions accept any value of their parameter types.
+                // Other functions have no literal arguments to validate.
             }
         }
         super.visit(expr, call);
@@ -91,7 +91,8 @@ final class LiteralValidator extends CelExprVisitor {
      */
     private CelType requireSameType(@Nullable CelType first, CelExpr element, boolean optional) {
         CelType type = tree.getTypeOrThrow(element.id());
-        // dyn and null have no type parameters
+        // Unwrap an optional element's type, unless it is dyn or null, which have no type
+        // parameter.
         boolean known = optional && !type.parameters().isEmpty();
         CelType content = known ? type.parameters().getFirst() : type;
         if (first != null && !first.equals(content)) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The runtime cost of a call with its actual arguments, as upstream charges it. The result is not
- * known yet, so {@code join} is charged for its inputs.
+ * Computes the runtime cost of a call from its arguments, as upstream does. {@code join} is charged
+ * by its inputs, because the cost is computed before the call.
  */
 @FunctionalInterface
 interface RuntimeCallCost {

@@ -98,7 +98,7 @@ final class SignatureParser {
         };
     }
 
-    /** A dot is part of a name unless the parameter list follows it. */
+    /** Returns whether the character is part of a name. A dot before a parameter list is not. */
     private boolean isName(int index) {
         char unit = text.charAt(index);
         return Character.isLetterOrDigit(unit)

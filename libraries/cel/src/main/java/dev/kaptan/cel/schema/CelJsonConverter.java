@@ -48,7 +48,7 @@ public final class CelJsonConverter {
         return Json.parse(Json.bytes(new CelJsonConverter().node(value)));
     }
 
-    /** A lower bound on the size is sufficient. */
+    /** Adds the text's approximate JSON size to the total, and throws if that exceeds the limit. */
     private void count(String text) {
         bytes += text.length() + 1;
         if (bytes > MAX_BYTES) {

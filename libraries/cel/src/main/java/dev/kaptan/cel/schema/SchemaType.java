@@ -107,7 +107,7 @@ public final class SchemaType {
         return names;
     }
 
-    /** Returns the escaped one of a property's two names. */
+    /** Returns the longer of a property's two CEL names, which is the escaped one. */
     private static String escaped(String one, String other) {
         return one.length() > other.length() ? one : other;
     }

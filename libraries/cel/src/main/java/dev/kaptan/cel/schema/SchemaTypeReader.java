@@ -103,7 +103,7 @@ final class SchemaTypeReader {
                 fields.put(field, new Field(jsonName, type));
             }
             if (jsonName.equals("namespace")) {
-                // This word used to be reserved, so both the escaped and the plain name work.
+                // "namespace" used to be reserved in CEL, so accept it both escaped and plain.
                 fields.put(jsonName, new Field(jsonName, type));
             }
             if (required.contains(jsonName) && !part.has("default")) {

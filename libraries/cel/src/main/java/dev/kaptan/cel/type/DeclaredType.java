@@ -40,7 +40,7 @@ public record DeclaredType(
     public static final DeclaredType INT = scalar("int", 0, 1);
     public static final DeclaredType DOUBLE = scalar("double", 0, 1);
 
-    /** A map key, whose length is not counted. */
+    /** The type of map keys. Its maximum size is 0, so key length adds no estimated cost. */
     public static final DeclaredType KEY = scalar("string", 0, 2);
 
     public DeclaredType {

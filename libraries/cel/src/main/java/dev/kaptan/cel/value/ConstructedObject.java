@@ -55,7 +55,7 @@ public record ConstructedObject(String typeName, Map<String, Object> values)
             case List<?> list -> list.forEach(each -> check(each, expected, wrong));
             case LiteralMap map -> map.values().forEach(each -> check(each, expected, wrong));
             default -> {
-                // Only constructed objects have such types.
+                // Other values have no type name to check.
             }
         }
     }

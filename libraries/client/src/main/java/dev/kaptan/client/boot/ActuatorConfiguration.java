@@ -70,7 +70,9 @@ public class ActuatorConfiguration {
         return new ProcessMetrics();
     }
 
-    /** Overrides Spring Boot's thread pool, which is bounded. */
+    /**
+     * Gives Jetty an unbounded thread pool, enables TCP keepalive and disables the SNI host check.
+     */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> jettyCustomizer() {
         return factory -> {

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import java.nio.file.Path;
 
 /**
- * How a service reaches the API server: a kubeconfig, or an address with PEM files.
+ * How a component reaches the API server: a kubeconfig, or an address with PEM files.
  *
  * @param kubeconfig a kubeconfig file; mutually exclusive with the other properties
  * @param master the server's address

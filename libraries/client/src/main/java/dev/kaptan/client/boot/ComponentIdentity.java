@@ -3,11 +3,11 @@ package dev.kaptan.client.boot;
 import java.util.Objects;
 
 /**
- * Identifies a service to the API server; each service declares this bean.
+ * Identifies a Kaptan component to the API server; each component declares this bean.
  *
  * @param name the name in the User-Agent, such as {@code scheduler}
  * @param eventSource the source of Events, using upstream's name, such as {@code default-scheduler}
- * @param host the node name in Events, or "" for a control plane service
+ * @param host the node name in Events, or "" for a control plane component
  */
 public record ComponentIdentity(String name, String eventSource, String host) {
     public ComponentIdentity {

@@ -7,8 +7,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Requires authentication and authorization on a component's port, which any process on the host
- * can reach.
+ * Requires authentication and authorization on a component's HTTP port, because any process on the
+ * host can reach it.
  */
 @Configuration(proxyBeanMethods = false)
 public class MetricsAuthConfiguration {

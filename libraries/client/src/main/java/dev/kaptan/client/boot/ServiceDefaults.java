@@ -34,8 +34,7 @@ public final class ServiceDefaults {
                 Map.entry("spring.application.name", "kaptan-" + service),
                 Map.entry("spring.jmx.enabled", "false"),
                 Map.entry("spring.threads.virtual.enabled", "true"),
-                // Virtual threads are daemons, so without this a service in its own process would
-                // exit.
+                // Keeps the JVM alive, because virtual threads are daemon threads.
                 Map.entry("spring.main.keep-alive", "true"),
                 Map.entry("server.address", "127.0.0.1"),
                 Map.entry("server.port", listen),

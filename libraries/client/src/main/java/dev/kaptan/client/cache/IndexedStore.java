@@ -90,7 +90,7 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
                 CacheIndex<T> index,
                 Consumer<RuntimeException> failures,
                 Map<ObjectKey, T> objects) {
-            // Index failures at this point are reported on the object's next change.
+            // Ignores index failures here; they are reported on the object's next change.
             var data = new IndexData<T>(index, failure -> {}, new ConcurrentHashMap<>());
             objects.forEach((key, object) -> data.replace(key, null, object));
             return new IndexData<>(index, failures, data.byValue);

@@ -115,7 +115,7 @@ public final class Informer<T extends HasMetadata> {
     }
 
     private void put(T object) {
-        // managedFields make up a third of an object and no controller reads them. The server
+        // Drops managedFields, a third of an object, which no controller reads. The server
         // preserves them on update.
         object.getMetadata().setManagedFields(new ArrayList<>());
         if (resource.metadataOnly()) {
@@ -136,7 +136,7 @@ public final class Informer<T extends HasMetadata> {
         metadata.setAdditionalProperties(Map.of());
     }
 
-    /** The cache keeps the last state that could be decoded. */
+    /** Skips an undecodable object; the cache keeps its last decoded state. */
     private void skip(UndecodableObject object) {
         skips.failed(object.cause());
         skips.finishHandling(object.identity());

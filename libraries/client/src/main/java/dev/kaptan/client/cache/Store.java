@@ -17,7 +17,7 @@ public interface Store<T extends HasMetadata> {
     /** Returns the object, or null if it is not in the cache. */
     @Nullable T get(ObjectKey key);
 
-    /** The object of that namespace and name, or null. */
+    /** Returns the object, or null if it is not in the cache. */
     default @Nullable T get(@Nullable String namespace, String name) {
         return get(new ObjectKey(namespace, name));
     }
@@ -37,6 +37,5 @@ public interface Store<T extends HasMetadata> {
      */
     List<T> byIndex(String index, String value);
 
-    /** The number of objects. */
     int size();
 }

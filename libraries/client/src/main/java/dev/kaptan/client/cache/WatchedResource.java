@@ -32,7 +32,7 @@ public record WatchedResource<T extends HasMetadata>(
         return new WatchedResource<>(type, path, null, false);
     }
 
-    /** Objects of a type that match a field selector on the server. */
+    /** Selects the objects of a type that match a server-side field selector. */
     public static <T extends HasMetadata> WatchedResource<T> of(
             Class<T> type, String fieldSelector) {
         return new WatchedResource<>(type, of(type).path(), fieldSelector, false);

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Opens the connection of one component; one is enough for a process. Its clients validate names
+ * Creates a component's API server client; one is enough for a process. Clients validate names
  * ({@link PathSegments}) and limit the size and duration of responses.
  */
 public final class ApiConnection {
@@ -58,8 +58,7 @@ public final class ApiConnection {
         config.setOnlyHttpWatches(true);
         config.setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis());
         config.setRequestTimeout((int) REQUEST_TIMEOUT.toMillis());
-        // A retry inside the client would hide the error from the work queue, which backs off per
-        // key.
+        // Disables fabric8's retries, so that the work queue sees the error and backs off per key.
         config.setRequestRetryBackoffLimit(0);
         config.setClientKeyAlgo(keyAlgorithm(config));
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
@@ -111,8 +110,8 @@ public final class ApiConnection {
     }
 
     /**
-     * Without a token, fabric8 reads and parses the kubeconfig again for every request from the
-     * second minute on. A client with a certificate needs no token.
+     * Disables token refresh for clients that have only a certificate. After a minute, fabric8
+     * would otherwise parse the kubeconfig again for every request.
      */
     private static void disableTokenRefresh(Config config) {
         boolean certificate =
@@ -144,8 +143,7 @@ public final class ApiConnection {
     }
 
     private static Config explicit(Credentials.Explicit explicit) {
-        // Config.empty() would still read the environment of the process; the builder with false
-        // does not.
+        // Starts from an empty config, so that only the explicit credentials apply.
         var builder = new ConfigBuilder(Config.empty()).withMasterUrl(explicit.master());
         return builder.withCaCertFile(readable("CA", explicit.ca()))
                 .withClientCertFile(readable("client certificate", explicit.certificate()))

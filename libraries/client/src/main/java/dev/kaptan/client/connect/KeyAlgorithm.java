@@ -20,7 +20,7 @@ import java.util.Base64;
 final class KeyAlgorithm {
     private KeyAlgorithm() {}
 
-    /** {@code EC} or {@code RSA}; null without a key. */
+    /** Returns {@code EC} or {@code RSA}, or null if there is no client key. */
     static @Nullable String of(Config config) throws IOException {
         var pem = pem(config);
         return pem == null ? null : of(pem);

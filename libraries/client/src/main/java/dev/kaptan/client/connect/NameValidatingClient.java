@@ -67,7 +67,10 @@ public final class NameValidatingClient implements InvocationHandler {
         return result == null || type == null ? result : wrap(result, type);
     }
 
-    /** The interface of a result that accepts further names; null for any other result. */
+    /**
+     * Returns the interface to proxy if the result is a DSL step that accepts names, otherwise
+     * null.
+     */
     private static @Nullable Class<?> nextStep(
             Object proxy, Method method, @Nullable Object result) {
         if (result instanceof NamespacedKubernetesClient) {
@@ -82,7 +85,7 @@ public final class NameValidatingClient implements InvocationHandler {
                         || Nameable.class.isAssignableFrom(declared)
                         || Namespaceable.class.isAssignableFrom(declared)
                         || declared == NamespaceableResource.class;
-        // The caller casts the result of a generic method to a type that is unknown here.
+        // Skips generic methods, whose result the caller casts to a type that is unknown here.
         return acceptsNames
                         && declared.isInterface()
                         && !(method.getGenericReturnType() instanceof TypeVariable<?>)
@@ -112,7 +115,7 @@ public final class NameValidatingClient implements InvocationHandler {
         }
     }
 
-    /** An object may have no namespace, or only a generateName. fabric8 checks what it requires. */
+    /** Skips unset values: an object may have no namespace, or only a generateName. */
     private static void validateIfSet(@Nullable String name) {
         if (name != null && !name.isEmpty()) {
             PathSegments.requireLiteral(name);

@@ -38,12 +38,14 @@ public final class PathSegments {
         return firstToEscape(name) < 0 ? name : URLEncoder.encode(name, UTF_8).replace("+", "%20");
     }
 
-    /** Whether the typed client accepts a name. Every DNS subdomain is such a name. */
+    /**
+     * Returns whether a name is a valid path segment without escaping, as every DNS subdomain is.
+     */
     public static boolean isLiteral(String name) {
         return violation(name) == null && firstToEscape(name) < 0;
     }
 
-    /** fabric8 escapes nothing, so "?" or "#" in a name would end the path. */
+    /** Rejects names that are invalid or need escaping, which fabric8 does not do. */
     static void requireLiteral(String name) {
         String reason = violation(name);
         if (reason != null) {
@@ -71,7 +73,10 @@ public final class PathSegments {
         return name.indexOf('%') >= 0 ? "may not contain '%'" : null;
     }
 
-    /** The JDK's HTTP client escapes letters outside ASCII itself. */
+    /**
+     * Returns the index of the first character that needs escaping, or -1. The JDK's HTTP client
+     * escapes non-ASCII letters itself.
+     */
     private static int firstToEscape(String name) {
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);

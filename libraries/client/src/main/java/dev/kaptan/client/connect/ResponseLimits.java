@@ -35,7 +35,7 @@ final class ResponseLimits implements Interceptor {
 
     private static final long SMALLEST_LIMIT_BYTES = 32L << 20;
 
-    /** A body is in memory several times while it is decoded. */
+    /** A body may use 1/16 of the heap, because decoding copies it several times. */
     private static final int HEAP_FRACTION = 16;
 
     private final long maxBytes;
@@ -79,12 +79,14 @@ final class ResponseLimits implements Interceptor {
         }
     }
 
-    /** A WebSocket handshake has no consumer. */
+    /**
+     * Returns whether the whole body is buffered. The consumer is null for a WebSocket handshake.
+     */
     private static boolean isBuffered(AsyncBody.@Nullable Consumer<List<ByteBuffer>> consumer) {
         return consumer != null && consumer.unwrap(ByteArrayBodyHandler.class) != null;
     }
 
-    /** fabric8 cancels the exchange when a consumer throws. */
+    /** Throws when the body exceeds the limit, which makes fabric8 cancel the request. */
     private final class SizeLimitingConsumer implements AsyncBody.Consumer<List<ByteBuffer>> {
 
         private final AsyncBody.Consumer<List<ByteBuffer>> next;

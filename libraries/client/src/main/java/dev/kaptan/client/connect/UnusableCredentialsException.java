@@ -1,8 +1,7 @@
 package dev.kaptan.client.connect;
 
 /**
- * Thrown when the files or settings for connecting to the API server are unusable. The message
- * names the culprit.
+ * Thrown when a file or setting for connecting to the API server is unusable. The message names it.
  */
 public final class UnusableCredentialsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;

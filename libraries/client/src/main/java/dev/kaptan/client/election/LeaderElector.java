@@ -82,7 +82,7 @@ public final class LeaderElector implements Runnable {
         } catch (InterruptedException stopping) {
             LOG.debug("{}: no longer standing for election", settings.name());
         } finally {
-            // The interrupt flag would make the release below fail immediately.
+            // Clears the interrupt flag, which would make the release fail immediately.
             boolean interrupted = Thread.interrupted();
             release();
             if (interrupted) {
@@ -117,8 +117,8 @@ public final class LeaderElector implements Runnable {
     private boolean acquireOrRenew() {
         var now = clock.instant();
         var begun = monotonicClock.instant();
-        // The leader's cached Lease is current unless another candidate has taken the Lease. Then
-        // the update conflicts, and the next attempt reads the Lease again.
+        // The leader reuses its cached Lease. If another candidate has taken over, the update
+        // conflicts and the next attempt reads the Lease again.
         var current = leading && last != null ? last : lease.get();
         if (current == null) {
             last = lease.create(election.acquiredOrRenewed(null, now));

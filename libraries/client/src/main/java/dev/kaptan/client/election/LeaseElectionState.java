@@ -48,10 +48,10 @@ final class LeaseElectionState {
         return holder(current).equals(settings.identity());
     }
 
-    /** Returns the Lease that acquires or renews leadership. */
+    /** Returns the Lease to write in order to acquire or renew leadership. */
     Lease acquiredOrRenewed(@Nullable Lease current, Instant now) {
         boolean renewal = current != null && isHeldBySelf(current);
-        // Wraps to zero on overflow, because the API would reject the next value.
+        // Wraps to zero on overflow, because the API rejects negative values.
         int transitions =
                 current == null ? 0 : Math.max(0, transitions(current) + (renewal ? 0 : 1));
         var acquired = renewal && current != null ? spec(current).getAcquireTime() : at(now);

@@ -87,7 +87,10 @@ final class EventCorrelator {
         return next;
     }
 
-    /** The containers of a Pod share the Pod's rate limit. */
+    /**
+     * Returns the rate limit key. It omits the fieldPath, so that a Pod's containers share one
+     * limit.
+     */
     private static SourceAndObject subject(ObjectEvent event) {
         var whole = new ObjectReferenceBuilder(event.regarding()).withFieldPath(null).build();
         return new SourceAndObject(event.source(), whole);

@@ -15,7 +15,6 @@ import java.util.Objects;
  */
 record ObjectEvent(
         String source, ObjectReference regarding, EventType type, String reason, String message) {
-    /** The API's limit is 1024 characters. */
     private static final int MAX_MESSAGE_LENGTH = 1024;
 
     ObjectEvent {

@@ -22,7 +22,7 @@ public final class GatewayApiInformers {
     private final Informer<Gateway> gateways;
     private final Informer<HTTPRoute> routes;
 
-    /** Uses the API version that every Gateway API release serves. */
+    /** Uses v1beta1, which every Gateway API release serves. */
     private final Informer<ReferenceGrant> grants;
 
     private final Informer<Namespace> namespaces;

@@ -26,8 +26,8 @@ public final class GatewayService {
     private GatewayService() {}
 
     /**
-     * Returns the key of the Gateway's Service. Unlike Service names, Gateway names may be longer
-     * and may contain dots.
+     * Returns the key of the Gateway's Service. Hashes Gateway names that are too long for a
+     * Service or contain dots.
      */
     public static ObjectKey keyOf(Gateway gateway) {
         var name = gateway.getMetadata().getName();
@@ -53,7 +53,7 @@ public final class GatewayService {
                         name);
     }
 
-    /** The uid of the Gateway that a Service belongs to; null for other Services. */
+    /** Returns the UID of the Gateway that owns a Service, or null for other Services. */
     public static @Nullable String ownerOf(Service service) {
         var labels = service.getMetadata().getLabels();
         var owner = OwnerReferences.controllerOf(service);

@@ -26,7 +26,7 @@ public final class Hostnames {
      */
     public static List<String> patternsMatching(String host) {
         if (host.length() > MAX_LENGTH) {
-            // a host with thousands of dots must not produce thousands of names
+            // Skips overlong hosts, which could produce thousands of wildcard names.
             return List.of(ANY);
         }
         var names = new ArrayList<String>();

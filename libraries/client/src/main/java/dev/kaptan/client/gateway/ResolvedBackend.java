@@ -20,7 +20,7 @@ import java.util.Set;
 public record ResolvedBackend(
         HTTPBackendRef reference, ObjectKey service, int port, @Nullable GatewayProblem problem) {
 
-    /** The KEP-3726 application protocols that are not supported towards Pods. */
+    /** The {@code appProtocol} values (KEP-3726) that are not supported for backends. */
     private static final Set<String> UNSUPPORTED_APP_PROTOCOLS =
             Set.of("kubernetes.io/h2c", "kubernetes.io/wss");
 

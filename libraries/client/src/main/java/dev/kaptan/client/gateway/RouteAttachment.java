@@ -35,7 +35,7 @@ public sealed interface RouteAttachment {
         }
     }
 
-    /** The Gateway that a reference names; null if it names an object of another kind. */
+    /** Returns the Gateway that a parent reference names, or null for another kind. */
     static @Nullable ObjectKey gatewayOf(HTTPRoute route, ParentReference parent) {
         boolean gateway =
                 requireNonNullElse(parent.getGroup(), GatewayReferenceResolver.GROUP)

@@ -101,7 +101,7 @@ final class RouteRuleValidator {
                 : null;
     }
 
-    /** Counts a filter's settings, all of which would be applied regardless of its type. */
+    /** Counts the filter's type-specific fields that are set; only one is allowed. */
     private static long countSettings(HTTPRouteFilter filter) {
         return Stream.<Object>of(
                         filter.getRequestHeaderModifier(),
@@ -136,7 +136,9 @@ final class RouteRuleValidator {
                 .orElseGet(() -> checkFilters(filters));
     }
 
-    /** Replacing a prefix requires a prefix match, which defines the part to replace. */
+    /**
+     * Checks a filter's path modifier. ReplacePrefixMatch is allowed only with PathPrefix matches.
+     */
     private static @Nullable GatewayProblem checkPathModifier(
             HTTPRouteFilter filter, HTTPRouteRule rule) {
         var path = path(filter);

@@ -65,7 +65,10 @@ final class FieldLineLocator {
         return items.stream().filter(each -> has(each, step.split(","))).findFirst().orElse(null);
     }
 
-    /** A key that is omitted in the file is assumed to match through its default value. */
+    /**
+     * Returns whether a list item matches all keys. A key omitted in the file is assumed to match
+     * by its default value.
+     */
     private static boolean has(Node item, String... keys) {
         return item instanceof MappingNode mapping
                 && Arrays.stream(keys)

@@ -97,7 +97,7 @@ public final class ManifestParser {
         }
     }
 
-    /** The field that the client could not read; empty for the object as a whole. */
+    /** Returns the path of the field that failed to deserialize, or "" for the whole object. */
     private static String unreadableField(Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof DatabindException mismatch) {
@@ -111,7 +111,7 @@ public final class ManifestParser {
         return "";
     }
 
-    /** The client inserts names into URLs without escaping. */
+    /** Rejects names that are unsafe in a URL path, because fabric8 does not escape them. */
     private void requireValidPathSegment(MappingNode node, String field, @Nullable String name) {
         if (name == null) {
             return;

@@ -13,7 +13,7 @@ public final class ApiTimestamps {
 
     private ApiTimestamps() {}
 
-    /** {@code metav1.Time}: RFC 3339 in whole seconds. */
+    /** Formats a {@code metav1.Time}: RFC 3339 in whole seconds. */
     public static String seconds(Instant instant) {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -13,7 +13,9 @@ import java.util.Map;
 public final class LabelSelectors {
     private LabelSelectors() {}
 
-    /** Null selects nothing, an empty selector everything. */
+    /**
+     * Returns whether the labels match. A null selector matches nothing, an empty one everything.
+     */
     public static boolean matches(
             @Nullable LabelSelector selector, @Nullable Map<String, String> labels) {
         if (selector == null) {

@@ -35,7 +35,7 @@ public final class NodeSelectors {
                         .anyMatch(term -> matches(term, labels, node.getMetadata().getName()));
     }
 
-    /** An empty term selects nothing. */
+    /** Returns whether the Node matches the term. An empty term matches nothing. */
     private static boolean matches(NodeSelectorTerm term, Map<String, String> labels, String name) {
         if (term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty()) {
             return false;

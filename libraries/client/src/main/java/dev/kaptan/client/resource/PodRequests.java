@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Computes a Pod's effective requests (KEP-753): the larger of its containers plus sidecars and of
- * each init container plus the sidecars started before it, plus the runtime overhead.
+ * Computes a Pod's effective requests (KEP-753): the Pod overhead plus the peak request, either of
+ * all containers and sidecars or of one init container and the sidecars started before it.
  */
 public final class PodRequests {
 
@@ -64,7 +64,7 @@ public final class PodRequests {
                 summed.extended());
     }
 
-    /** A container without a request defaults to its limit. */
+    /** Returns the container's requests. A missing request defaults to the limit. */
     public static Resources ofContainer(Container container) {
         return ResourceLists.resources(declaredBy(container));
     }

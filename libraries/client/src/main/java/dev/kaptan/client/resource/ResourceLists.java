@@ -37,7 +37,7 @@ public final class ResourceLists {
         return new Resources(cpu, memory, ephemeral, extended);
     }
 
-    /** The quantity times ten to the power of {@code shift}, rounded up. */
+    /** Returns the quantity times 10^{@code shift}, rounded up. */
     public static long whole(Quantity quantity, int shift) {
         return quantity.getNumericalAmount()
                 .scaleByPowerOfTen(shift)

@@ -26,8 +26,8 @@ public final class ServiceAccountClients implements AutoCloseable {
     }
 
     /**
-     * Uses tokens over HTTPS. Over plain HTTP, as in tests, every caller is an administrator and
-     * impersonates the accounts, which need not exist.
+     * Creates clients that use tokens over HTTPS. Over plain HTTP, as in tests, they impersonate
+     * the accounts, which need not exist.
      *
      * @param component the client that creates the accounts and requests their tokens; the caller
      *     still owns it
@@ -42,8 +42,8 @@ public final class ServiceAccountClients implements AutoCloseable {
     }
 
     /**
-     * Uses tokens. On a client's first request, creates its ServiceAccount if missing and requests
-     * the first token.
+     * Creates clients that use tokens. A client's first request creates its ServiceAccount if
+     * missing and requests a token.
      */
     public static ServiceAccountClients withTokens(
             KubernetesClient component, String namespace, InstantSource clock) {

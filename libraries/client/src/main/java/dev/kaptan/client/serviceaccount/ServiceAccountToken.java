@@ -99,8 +99,8 @@ final class ServiceAccountToken {
     private String issueNew() {
         var now = clock.instant();
         var response = request();
-        // The server may grant a shorter lifetime than requested, and its clock may differ from
-        // ours.
+        // Uses the granted lifetime, which may be shorter, and not the expiry time, because the
+        // server's clock may differ.
         var granted = response.getSpec().getExpirationSeconds();
         var life = granted == null ? TOKEN_LIFETIME : Duration.ofSeconds(granted);
         var token = response.getStatus().getToken();

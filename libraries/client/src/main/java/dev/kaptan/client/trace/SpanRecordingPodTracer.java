@@ -52,7 +52,10 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
         return runInSpan(span.start(), tracedOperation);
     }
 
-    /** Returns null for static Pods, whose UIDs may have any format. */
+    /**
+     * Derives the root span's context from a Pod UID; null if the UID has another format, as a
+     * static Pod's may.
+     */
     private @Nullable TraceContext rootContext(String uid) {
         String trace = uid.replace("-", "");
         if (trace.length() != TRACE_ID_LENGTH) {

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 public final class PersistentVolumeMatcher {
 
-    /** Orders by least waste: fewest access modes first, then smallest capacity. */
+    /** Orders by best fit: fewest access modes first, then smallest capacity. */
     private static final Comparator<PersistentVolume> LEAST_WASTE =
             Comparator.comparingInt(
                             (PersistentVolume each) -> each.getSpec().getAccessModes().size())

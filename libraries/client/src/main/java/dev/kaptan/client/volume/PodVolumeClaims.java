@@ -14,7 +14,7 @@ import java.util.Objects;
 /** Finds the PersistentVolumeClaims that a Pod uses. */
 public final class PodVolumeClaims {
 
-    /** Finds Pods by {@code NAMESPACE/CLAIM}. */
+    /** The name of the index of Pods by {@code NAMESPACE/CLAIM}. */
     public static final String INDEX = "claim";
 
     private PodVolumeClaims() {}
@@ -33,7 +33,7 @@ public final class PodVolumeClaims {
                 .toList();
     }
 
-    /** The claim of a volume, or null if it has none. */
+    /** Returns the name of a volume's claim, or null if it has none. */
     public static @Nullable String name(Pod pod, Volume volume) {
         if (volume.getEphemeral() != null) {
             return pod.getMetadata().getName() + "-" + volume.getName();

@@ -1,12 +1,15 @@
 package dev.kaptan.client.volume;
 
-/** The annotations through which the binder, the scheduler and provisioners coordinate. */
+/**
+ * The annotations through which the PersistentVolume controller, the scheduler and provisioners
+ * coordinate.
+ */
 public final class StorageAnnotations {
 
     /** On a claim: binding has completed, and the claim is never bound to another volume. */
     public static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
-    /** On a claim or volume: the binding was set by the binder, not by a user. */
+    /** On a claim or volume: bound by the PersistentVolume controller, not by a user. */
     public static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
     /** On a volume: the provisioner that created it and is responsible for deleting it. */

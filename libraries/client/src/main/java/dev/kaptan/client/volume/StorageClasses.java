@@ -28,7 +28,7 @@ public final class StorageClasses {
         return old == null ? claim.getSpec().getStorageClassName() : old;
     }
 
-    /** The class of a volume; "" for none. */
+    /** Returns the volume's class name, or "" if it has none. */
     public static String of(PersistentVolume volume) {
         var old = annotation(volume, StorageAnnotations.BETA_CLASS);
         var name = old == null ? volume.getSpec().getStorageClassName() : old;

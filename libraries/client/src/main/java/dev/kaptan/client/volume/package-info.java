@@ -1,6 +1,6 @@
 /**
- * Rules for matching PersistentVolumeClaims to PersistentVolumes, shared by the binder and the
- * scheduler. Read-only.
+ * Rules for matching PersistentVolumeClaims to PersistentVolumes, shared by the PersistentVolume
+ * controller and the scheduler. Read-only.
  */
 @NullMarked
 package dev.kaptan.client.volume;

@@ -106,8 +106,8 @@ public final class Controller<K> implements AutoCloseable {
     }
 
     /**
-     * A conflict only means that the informer cache was stale, and the retry will see the newer
-     * object. A terminating namespace rejects creates, and its objects will be deleted soon.
+     * Returns whether the failure is routine: a conflict or not-found error from a stale cache, or
+     * a terminating namespace.
      */
     private static boolean isExpected(Throwable failure) {
         return failure instanceof KubernetesClientException response
@@ -125,7 +125,7 @@ public final class Controller<K> implements AutoCloseable {
                         .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
     }
 
-    /** Closes the queue and waits a few seconds for the workers, which are interrupted. */
+    /** Closes the queue, interrupts the workers and waits a few seconds for them. */
     @Override
     public void close() {
         queue.close();

@@ -53,7 +53,6 @@ public final class ControllerFactory implements AutoCloseable {
         return registry;
     }
 
-    /** The shared timer. */
     public DelayScheduler delayer() {
         return delayer;
     }

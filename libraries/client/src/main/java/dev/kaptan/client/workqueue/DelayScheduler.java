@@ -18,7 +18,7 @@ public interface DelayScheduler {
     static DelayScheduler over(ScheduledExecutorService executor) {
         return (delay, task) -> {
             if (!executor.isShutdown()) {
-                // Caps the delay at 292 years.
+                // Saturates at 292 years instead of overflowing.
                 long nanos = TimeUnit.NANOSECONDS.convert(delay);
                 executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
             }

@@ -185,7 +185,7 @@ public final class WorkQueue<K> {
     private void onDelayElapsed(K key, Instant at) {
         lock.lock();
         try {
-            // A timer superseded by an earlier one finds a different time here, or none.
+            // Ignores a timer that an earlier one for the same key has superseded.
             if (!delayed.remove(key, at)) {
                 return;
             }

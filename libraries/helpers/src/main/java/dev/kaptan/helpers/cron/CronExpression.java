@@ -22,7 +22,7 @@ record CronExpression(
         CronField weekdays,
         ZoneId zone)
         implements CronSchedule {
-    /** Upstream stops searching after this many years, for example for February 30. */
+    /** Limits the search for dates that never occur, such as February 30, as upstream does. */
     private static final int SEARCH_LIMIT_YEARS = 5;
 
     private static final List<String> MONTHS =
@@ -70,7 +70,8 @@ record CronExpression(
             if (!matches(date)) {
                 time = following(date).atStartOfDay(zone);
             } else if (!hours.contains(time.getHour())) {
-                // Minutes are added to the instant, which is correct on days with 23 or 25 hours.
+                // Skips to the next hour by adding minutes, which is correct across daylight saving
+                // changes.
                 time = time.plusMinutes(60L - time.getMinute());
             } else if (!minutes.contains(time.getMinute())) {
                 time = time.plusMinutes(1);

@@ -72,7 +72,7 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
         return (int) Math.min(1L << (32 - prefix), Integer.MAX_VALUE);
     }
 
-    /** Returns the first usable address, which every node's range reserves for a gateway. */
+    /** Returns the first usable address, which is reserved for the default gateway. */
     public Ipv4 gateway() {
         return first.plus(1);
     }

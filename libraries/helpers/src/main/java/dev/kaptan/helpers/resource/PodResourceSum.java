@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.BinaryOperator;
 
 /**
- * Sums container resources as upstream does (KEP-753): the larger of the containers plus sidecars,
- * and of each init container plus the sidecars started before it.
+ * Computes a Pod's peak resource amount as upstream does (KEP-753): either of all containers and
+ * sidecars, or of one init container and the sidecars started before it.
  *
  * @param <A> the type of an amount
  */

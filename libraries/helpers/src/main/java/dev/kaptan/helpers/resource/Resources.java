@@ -32,7 +32,7 @@ public record Resources(
                 merged(other.extended, -1));
     }
 
-    /** Returns the per-resource maximum, which covers two demands that never overlap in time. */
+    /** Returns the per-resource maximum of the two amounts. */
     public Resources max(Resources other) {
         var larger = new HashMap<>(extended);
         other.extended.forEach((name, amount) -> larger.merge(name, amount, Math::max));

@@ -90,7 +90,7 @@ public final class CertificateRequest {
     }
 
     /**
-     * Rejects the other string encodings, which RFC 5280 rules out and which programs decode
+     * Rejects string encodings that RFC 5280 disallows, because programs decode them
      * inconsistently.
      */
     private static void requireStandardStringTypes(X500Name subject) {

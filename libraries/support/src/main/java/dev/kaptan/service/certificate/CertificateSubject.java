@@ -39,9 +39,7 @@ public record CertificateSubject(List<String> commonNames, List<String> organiza
         return new CertificateSubject(names, organizations);
     }
 
-    /**
-     * An RDN may have several attributes, even of the same type. Non-text values arrive as bytes.
-     */
+    /** Adds all of the RDN's values of the given type; a non-text value is added as "". */
     private static void collect(Rdn part, String type, List<String> values) throws NamingException {
         var attribute = part.toAttributes().get(type);
         for (int i = 0; attribute != null && i < attribute.size(); i++) {

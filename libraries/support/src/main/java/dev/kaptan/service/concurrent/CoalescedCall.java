@@ -66,7 +66,8 @@ public final class CoalescedCall<T> {
     }
 
     /**
-     * Starts the next call if none is in progress and callers are waiting. The lock must be held.
+     * Marks the next call as in progress and returns its future; null if a call is running or
+     * nobody waits. The lock must be held.
      */
     private @Nullable CompletableFuture<T> begin() {
         if (inProgress || waiting == null) {

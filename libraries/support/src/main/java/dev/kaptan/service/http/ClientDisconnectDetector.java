@@ -74,7 +74,8 @@ public final class ClientDisconnectDetector implements AutoCloseable {
             } else if (read == 0) {
                 awaitInput();
             } else {
-                // The start of a pipelined request was consumed, so the client has to resend it.
+                // The read consumed the start of a pipelined request: close after the response, so
+                // that the client resends it.
                 Request.addCompletionListener(request, failure -> http1EndPoint.close());
             }
         } catch (IOException e) {

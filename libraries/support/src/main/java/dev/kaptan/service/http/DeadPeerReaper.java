@@ -20,7 +20,7 @@ final class DeadPeerReaper extends ConnectionReaper {
 
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
 
-    /** The retransmission delay doubles each time, so this is about 25 s on a fast network. */
+    /** Takes about 25 s on a fast network, because the retransmission delay doubles each time. */
     private static final int MAX_RETRANSMISSIONS = 7;
 
     /** The value of {@link ProcNetTcp#retransmittedSegments} at the last scan. */
@@ -31,8 +31,8 @@ final class DeadPeerReaper extends ConnectionReaper {
     }
 
     /**
-     * Lists sockets only after retransmissions, which an idle host has none of. To list them, the
-     * kernel walks a table sized by the host's memory, which takes 16 ms of CPU time with 24 GB.
+     * Closes unresponsive connections. Lists sockets only after new retransmissions, because that
+     * costs 16 ms of CPU on a host with 24 GB.
      */
     @Override
     protected void scan() {

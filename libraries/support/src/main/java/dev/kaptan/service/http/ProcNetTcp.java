@@ -52,7 +52,7 @@ final class ProcNetTcp {
         }
     }
 
-    /** The line of counter names precedes the line of values. */
+    /** Parses the counter from the two "Tcp:" lines: names first, then values. */
     static long retransmittedSegments(Stream<String> lines) {
         var tcp =
                 lines.filter(line -> line.startsWith("Tcp: "))

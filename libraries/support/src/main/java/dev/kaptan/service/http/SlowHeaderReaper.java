@@ -100,7 +100,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
                                 .close(
                                         new TimeoutException(
                                                 "too many connections are waiting for a request")));
-        // The next scan lowers the limit again.
+        // Raises the limit until the next scan, so that not every new connection triggers an
+        // eviction.
         limit = Math.max(maxWaiting, count - closed + maxWaiting / 8);
     }
 

@@ -71,7 +71,7 @@ final class ChunkedBodyInputStream extends InputStream {
         }
     }
 
-    /** Leaves the connection at the start of the next response. */
+    /** Skips the trailers, leaving the connection at the start of the next response. */
     private void skipTrailers() throws IOException {
         int length = 0;
         for (int left = MAX_TRAILER_BYTES; left > 0; left--) {

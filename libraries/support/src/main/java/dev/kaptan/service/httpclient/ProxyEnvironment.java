@@ -83,7 +83,7 @@ public final class ProxyEnvironment extends ProxySelector {
                         new Proxy(Proxy.Type.HTTP, address), basicAuthHeader(uri.getRawUserInfo()));
             }
         } catch (IllegalArgumentException unreadable) {
-            // logged below without the value, which may contain a password
+            // Logged below without the value, which may contain a password.
         }
         log.warn("{} is ignored: it must have the form http://HOST:PORT", name);
         return DIRECT;
@@ -93,7 +93,7 @@ public final class ProxyEnvironment extends ProxySelector {
         if (user == null) {
             return null;
         }
-        // unlike in form encoding, a plus sign is literal here
+        // Keeps plus signs, which URLDecoder would turn into spaces.
         String text = URLDecoder.decode(user.replace("+", "%2B"), StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }

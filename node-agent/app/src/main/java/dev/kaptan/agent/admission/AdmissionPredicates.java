@@ -98,7 +98,7 @@ final class AdmissionPredicates {
         for (var name : names) {
             long desired = name.equals(PODS) ? 1 : wants.get(name);
             long used = others.stream().mapToLong(other -> other.amount(name)).sum();
-            // As upstream, extended resources that the node lacks are treated as cluster-level
+            // Skips extended resources that the node lacks; upstream treats them as cluster-level
             // resources.
             boolean foreign = Resources.isExtended(name) && !capacity.extended().containsKey(name);
             if (desired > 0 && !foreign && desired > capacity.get(name) - used) {
@@ -116,7 +116,7 @@ final class AdmissionPredicates {
                         .anyMatch(taken -> desired.stream().anyMatch(taken::conflictsWith));
     }
 
-    /** The kubelet checks only NoExecute taints, which would evict the Pod again. */
+    /** Checks only NoExecute taints, as the kubelet does. */
     private boolean hasUntoleratedTaint() {
         return node.getSpec() != null
                 && node.getSpec().getTaints().stream()

@@ -6,7 +6,10 @@ public sealed interface PodAdmitResult {
     /** The Pod may run. */
     record Admitted() implements PodAdmitResult {}
 
-    /** The Pod must wait until preempted Pods have terminated or the Node object is known. */
+    /**
+     * The Pod must wait until the Pods it preempted have terminated, or until the Node object is
+     * available.
+     */
     record Deferred() implements PodAdmitResult {}
 
     /**

@@ -95,12 +95,15 @@ public final class PredicateAdmitHandler {
         if (!(response instanceof Rejected)) {
             return response;
         }
-        // Labels, taints and resources may have changed since the Node was cached.
+        // Checks again with a fresh Node before rejecting, because the cached one may be stale.
         var current = node.current();
         return current != null && hasAllocatable(current) ? evaluate(pod, current) : new Deferred();
     }
 
-    /** A node reports no allocatable resources while its container runtime is unreachable. */
+    /**
+     * Returns false while the container runtime is unreachable; the Node then reports no
+     * allocatable CPU.
+     */
     private static boolean hasAllocatable(Node node) {
         return node.getStatus() != null
                 && node.getStatus().getAllocatable() != null

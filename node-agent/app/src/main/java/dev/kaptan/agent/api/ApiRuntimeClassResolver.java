@@ -6,7 +6,7 @@ import dev.kaptan.agent.reference.RuntimeClassResolver;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** Reads RuntimeClassResolver from the API server without caching, because few Pods use one. */
+/** Reads RuntimeClasses from the API server without caching, because few Pods use one. */
 public final class ApiRuntimeClassResolver implements RuntimeClassResolver {
     private final KubernetesClient client;
 

@@ -10,7 +10,10 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.Map;
 
-/** Provides the Services of a Pod's namespace, plus the {@code kubernetes} Service. */
+/**
+ * Provides the environment variables for the Services in a Pod's namespace and for the {@code
+ * kubernetes} Service.
+ */
 public final class NamespaceServices implements ServiceEnvSource {
     private final Informer<Service> services;
 

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
 
-/** Writes Pod status; for a static Pod, to its mirror Pod. */
+/**
+ * Creates and deletes mirror Pods, and writes Pod status; a static Pod's status goes to its mirror
+ * Pod.
+ */
 public final class StaticPodApi implements PodApi, MirrorPodSyncer.MirrorPodClient {
     private final KubernetesClient client;
     private final PodApi api;

@@ -245,7 +245,8 @@ public class AgentConfiguration {
                 runtime,
                 reporter,
                 shutdown,
-                // simulated containers use no disk space on the host
+                // Simulated nodes run only the static Pod loop, because their containers use no
+                // host resources.
                 properties.simulated()
                         ? List.of(statics)
                         : List.of(statics, capacity, storage, drivers),

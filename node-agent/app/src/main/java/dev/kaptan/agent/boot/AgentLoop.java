@@ -56,7 +56,7 @@ final class AgentLoop implements SmartLifecycle {
     private @Nullable Subscription subscription;
 
     /**
-     * @param others loops that start once all Pods are known
+     * @param others background loops that start after the initial Pod sync
      */
     AgentLoop(
             SharedInformers informers,

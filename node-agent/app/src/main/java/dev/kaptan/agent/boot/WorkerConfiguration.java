@@ -203,7 +203,10 @@ class WorkerConfiguration {
                                 properties.clusterDomain()));
     }
 
-    /** Returns this agent's services, or those of another agent on the same host. */
+    /**
+     * Returns the host network services of this agent or of another one on the same host; null if
+     * there are none.
+     */
     private static @Nullable Supplier<HostNetworkServices> hostServices(
             ObjectProvider<HostNetworkServices> services, ObjectProvider<SharedHost> host) {
         var own = services.getIfAvailable();

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The changes that a CDI device makes to a container. Edits that engines cannot apply are rejected,
- * except mount options that only restrict access: containers have that access on their own files
- * anyway.
+ * except restrictive mount options such as {@code nosuid}, which are ignored.
  */
 record CdiContainerEdits(
         List<EnvironmentVariable> env, List<Device.DeviceNode> devices, List<Mount> mounts) {
@@ -96,7 +95,10 @@ record CdiContainerEdits(
         return (Integer) Files.getAttribute(Path.of(path), "unix:" + name);
     }
 
-    /** Engines expose a device file with the mode and owner that it has on the host. */
+    /**
+     * Rejects a mode or owner that differs from the host's device file, because engines cannot
+     * change it.
+     */
     private static void requireSame(String device, JsonNode node, String field, int real) {
         if (node.path(field).asInt(real) != real) {
             throw unsupported(
@@ -128,8 +130,8 @@ record CdiContainerEdits(
     }
 
     /**
-     * Removes duplicates: devices of one specification share its edits, and engines reject
-     * duplicate mounts.
+     * Merges the edits without duplicates, which engines reject; devices of one specification share
+     * its edits.
      */
     CdiContainerEdits merge(CdiContainerEdits other) {
         return new CdiContainerEdits(

@@ -94,7 +94,10 @@ public final class CdiSpecs {
         }
     }
 
-    /** A corrupt file affects only the users of its own devices. */
+    /**
+     * Parses a specification. A corrupt file is logged and treated as empty, so that other devices
+     * still work.
+     */
     private static JsonNode read(Path file) {
         try {
             return JsonMapper.shared()

@@ -75,7 +75,10 @@ public final class CgroupResourceCalculator {
         return milli == 0 ? 0 : Math.max(MIN_QUOTA_MICROS, milli * PERIOD_MICROS / 1000);
     }
 
-    /** The larger its share of the node's memory, the later a burstable container is killed. */
+    /**
+     * Returns the {@code oom_score_adj}; a Burstable container's decreases as its memory request
+     * grows.
+     */
     static int oomScore(QosClass qos, long memoryRequest, long nodeMemory) {
         return switch (qos) {
             case GUARANTEED -> GUARANTEED_OOM_SCORE;

@@ -61,8 +61,8 @@ public final class SandboxSpecFactory {
     }
 
     /**
-     * Without a user namespace, root in the containers is root on the node, which the Pod rules
-     * out.
+     * Returns upstream's error for {@code hostUsers: false}. Ignoring the field would make
+     * container root the node's root.
      */
     private static PodConfigException noUserNamespace(@Nullable String handler) {
         var who = handler == null ? "runtime" : "RuntimeClass handler \"" + handler + "\"";

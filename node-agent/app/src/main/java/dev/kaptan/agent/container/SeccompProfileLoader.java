@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * @param directory the {@code seccomp} directory in the kubelet's data directory
  */
 public record SeccompProfileLoader(Path directory) {
-    /** Far more than any list of system calls needs. */
+    /** Size limit of a profile file, far above what real profiles need. */
     private static final int MAX_BYTES = 1 << 20;
 
     /**

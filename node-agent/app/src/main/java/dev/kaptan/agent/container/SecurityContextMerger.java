@@ -51,7 +51,8 @@ final class SecurityContextMerger {
                         : podSecurity.getRunAsGroup();
         verifyNonRoot(user);
         var capabilities = containerContext.getCapabilities();
-        // Runtimes accept a group only together with a user.
+        // If only runAsGroup is set, uses the image's user, because runtimes reject a group without
+        // a user.
         var implied = user == null && group != null ? imageUser : null;
         return new SecurityContext(
                 implied instanceof ImageUser.Uid(long uid) ? Long.valueOf(uid) : user,

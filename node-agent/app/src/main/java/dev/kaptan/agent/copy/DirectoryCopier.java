@@ -94,7 +94,10 @@ final class DirectoryCopier {
         }
     }
 
-    /** A volume's contents must not be able to exhaust the agent's memory. */
+    /**
+     * Records a hard-linked file; fails above a memory limit, so that a volume cannot exhaust the
+     * agent's heap.
+     */
     private void recordHardLink(FileStat.InodeKey key, Path fullPath) throws IOException {
         hardLinkTableBytes += ENTRY_OVERHEAD_BYTES + 2L * fullPath.toString().length();
         if (hardLinkTableBytes > MAX_HARD_LINK_TABLE_BYTES) {
@@ -116,7 +119,7 @@ final class DirectoryCopier {
         }
     }
 
-    /** Programs often replace a file; the copy then retries with the new one. */
+    /** Copies one directory entry, and retries if it is replaced during the copy. */
     private void copyEntry(Path from, Path to, Path fullPath, int depth) throws IOException {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             try {

@@ -63,7 +63,7 @@ record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTim
         return (mode & TYPE) == LINK;
     }
 
-    /** Gives another file the same owner and group, which clears some of its permission bits. */
+    /** Gives another file the same owner and group, which clears its setuid and setgid bits. */
     void copyOwnerTo(Path other) throws IOException {
         Files.setAttribute(other, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(other, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);

@@ -104,7 +104,10 @@ final class NativeFile implements AutoCloseable {
         }
     }
 
-    /** File names may be invalid in every character set; only the URI exposes their raw bytes. */
+    /**
+     * Returns the path's raw bytes, taken from its URI because a file name may not be valid in any
+     * charset.
+     */
     private static byte[] bytes(Path path) {
         var escaped = path.toUri().getRawPath();
         var bytes = new ByteArrayOutputStream(escaped.length());

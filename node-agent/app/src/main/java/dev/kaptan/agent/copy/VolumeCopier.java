@@ -131,7 +131,9 @@ public final class VolumeCopier {
         }
     }
 
-    /** The partial copy uses disk space, whose lack may have caused the failure. */
+    /**
+     * Deletes the partial copy to free disk space, since a full disk may have caused the failure.
+     */
     private static void discardPartialCopy(DirectoryRef target, IOException why) {
         try {
             target.store().discardStaging(target.name());

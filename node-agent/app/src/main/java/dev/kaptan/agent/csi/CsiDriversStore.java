@@ -16,7 +16,7 @@ public final class CsiDriversStore {
         all.put(driver.name(), driver);
     }
 
-    /** Keeps a newer registration with the same name. */
+    /** Removes the driver, unless a newer registration has replaced it. */
     void remove(RegisteredCsiDriver driver) {
         all.computeIfPresent(driver.name(), (name, known) -> known == driver ? null : known);
     }

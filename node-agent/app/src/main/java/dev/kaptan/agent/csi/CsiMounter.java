@@ -129,7 +129,10 @@ public final class CsiMounter {
         place.write(note.done(place.isMounted()));
     }
 
-    /** A PersistentVolume may have the same name as an inline volume of the Pod. */
+    /**
+     * Fails if another volume uses the directory: a PersistentVolume and an inline volume may share
+     * a name.
+     */
     private static void requireNoNameConflict(CsiVolumeDirectory place, CsiVolumeData podDesired)
             throws IOException {
         var before = place.read();

@@ -66,7 +66,7 @@ public final class CsiRegistrationHandler implements PluginHandler {
         return true;
     }
 
-    /** If the Node is deleted and registered again, everything must be reported again. */
+    /** Reports all drivers and volumes again if the Node was recreated with a new UID. */
     private void reportIfNodeChanged(String uid) {
         if (uid.equals(reportedNodeUid)) {
             return;

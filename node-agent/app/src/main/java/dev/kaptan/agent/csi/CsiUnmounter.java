@@ -76,8 +76,8 @@ record CsiUnmounter(
     }
 
     /**
-     * Returns null if the driver is gone and the volume dates from an earlier boot, so nothing
-     * remains.
+     * Returns the volume's driver; null if it is not registered and a reboot has already unmounted
+     * the volume.
      */
     private @Nullable RegisteredCsiDriver driver(CsiVolumeData note) throws IOException {
         return note.boot().equals(boot)
@@ -89,7 +89,7 @@ record CsiUnmounter(
         Object send() throws IOException;
     }
 
-    /** A volume that the driver no longer knows needs no cleanup. */
+    /** Treats NOT_FOUND from the driver as success, unless the volume is still mounted. */
     private static void callIgnoringNotFound(CsiVolumeDirectory place, DriverCall call)
             throws IOException {
         try {

@@ -24,7 +24,7 @@ public final class KubeletDirectory {
 
     private static final Path STANDARD_PATH = Path.of("/var/lib/kubelet");
 
-    /** Prevents path traversal. */
+    /** Allows only names that cannot cause path traversal. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-.\\w]*");
 
     private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =

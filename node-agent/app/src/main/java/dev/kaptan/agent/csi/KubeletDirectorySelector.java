@@ -32,7 +32,8 @@ public final class KubeletDirectorySelector {
         var chosen = desired == null ? usual : absolute(desired);
         var noted = readRecorded(data);
         var before = noted == null ? usual : noted;
-        // Earlier agent versions recorded nothing, so the configured directory may be the old one.
+        // Keeps the previous directory while it has volumes. Without a record (older agents), a
+        // configured directory that has volumes wins.
         boolean stays = hasVolumes(before) && (noted != null || !hasVolumes(chosen));
         var place = stays ? before : chosen;
         if (!place.equals(chosen)) {

@@ -31,7 +31,9 @@ record RegisteredCsiDriver(
         return sockets.call(socket, TIMEOUT, NodeGrpc::newBlockingStub, call);
     }
 
-    /** Not cached, because the driver may have been replaced by another version. */
+    /**
+     * Queries the driver's capabilities on every call, because the driver may have been upgraded.
+     */
     Set<RPC.Type> capabilities() throws IOException {
         var requested = NodeGetCapabilitiesRequest.getDefaultInstance();
         return call(stub -> stub.nodeGetCapabilities(requested)).getCapabilitiesList().stream()

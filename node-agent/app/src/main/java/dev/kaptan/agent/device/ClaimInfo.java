@@ -32,7 +32,7 @@ record ClaimInfo(
     record PreparedDevice(List<String> requests, List<String> cdi) {
 
         boolean isFor(String request) {
-            // A request may be one of several alternatives: parent/alternative.
+            // Also matches subrequests, which are named "request/subrequest".
             return request.isEmpty()
                     || requests.isEmpty()
                     || requests.stream()
@@ -40,7 +40,7 @@ record ClaimInfo(
         }
     }
 
-    /** Names are unique within a namespace, but may be reused over time. */
+    /** Returns the claim's namespace and name; a recreated claim has the same key. */
     String key() {
         return key(namespace, name);
     }

@@ -103,7 +103,10 @@ public final class DraManager {
         claimInfos.write(note.prepared(ready, boot));
     }
 
-    /** The devices of a force-deleted Pod may still be prepared. */
+    /**
+     * Fails if an older claim or allocation of the same name is still prepared, as after a Pod was
+     * force-deleted.
+     */
     private static void requireSame(ClaimInfo fresh, @Nullable ClaimInfo before)
             throws DriverException {
         if (before != null && !before.uid().equals(fresh.uid())) {

@@ -13,7 +13,10 @@ import java.util.Map;
  */
 public final class VariableExpansion {
 
-    /** Linux cannot start a program whose arguments and variables exceed 6 MiB in total. */
+    /**
+     * Rejects only what could never run: Linux limits a program's arguments and variables to 6 MiB
+     * in total.
+     */
     private static final long MAX_TOTAL_LENGTH = 8L << 20;
 
     private VariableExpansion() {}
@@ -62,7 +65,7 @@ public final class VariableExpansion {
         return out.toString();
     }
 
-    /** Returns the index at which to continue. */
+    /** Expands the "$" at the given index and returns the index at which to continue. */
     private static int expandDollar(
             String text, int dollar, Map<String, String> variables, StringBuilder out) {
         char next = text.charAt(dollar + 1);

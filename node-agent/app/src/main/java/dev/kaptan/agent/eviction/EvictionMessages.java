@@ -48,7 +48,10 @@ final class EvictionMessages {
         return text.toString();
     }
 
-    /** Upstream formats every percentage threshold as bytes. */
+    /**
+     * Formats the threshold. As upstream, a percentage is formatted as bytes even for inodes and
+     * PIDs.
+     */
     private static String thresholdQuantity(
             EvictionThreshold threshold, SignalObservation observation) {
         long least = threshold.minAvailable().of(observation.capacity());

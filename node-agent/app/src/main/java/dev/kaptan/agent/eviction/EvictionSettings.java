@@ -26,7 +26,7 @@ public record EvictionSettings(
         Duration evictionMaxPodGracePeriod,
         Duration evictionPressureTransitionPeriod) {
 
-    /** Copies stop this many bytes before an eviction threshold is reached. */
+    /** Volume copies and image unpacking stop this many bytes before an eviction threshold. */
     private static final long COPY_HEADROOM_BYTES = 512L << 20;
 
     /** Validates the thresholds. */

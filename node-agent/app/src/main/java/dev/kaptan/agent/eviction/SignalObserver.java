@@ -76,7 +76,10 @@ public final class SignalObserver {
         return new SignalObservation(file.getUsableSpace(), file.getTotalSpace());
     }
 
-    /** Some file systems allocate inodes on demand and report a count of zero. */
+    /**
+     * Observes the free inodes. The capacity is zero if unknown, or if the file system allocates
+     * inodes on demand.
+     */
     private static SignalObservation inodes(Path directory) {
         try {
             var usage = FileSystemUsage.of(directory);
@@ -86,7 +89,10 @@ public final class SignalObserver {
         }
     }
 
-    /** Threads use PIDs too, and the kernel limits both. */
+    /**
+     * Observes the available PIDs: the lower of {@code pid_max} and {@code threads-max}, minus all
+     * threads.
+     */
     private @Nullable SignalObservation processes() {
         try {
             long most = Math.min(number("sys/kernel/pid_max"), number("sys/kernel/threads-max"));

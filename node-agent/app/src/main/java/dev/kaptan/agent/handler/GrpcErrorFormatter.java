@@ -9,12 +9,12 @@ public final class GrpcErrorFormatter {
 
     private GrpcErrorFormatter() {}
 
-    /** For example {@code rpc error: code = NotFound desc = no such volume}. */
+    /** Formats a status, for example {@code rpc error: code = NotFound desc = no such volume}. */
     public static String format(Status status) {
         return "rpc error: code = %s desc = %s".formatted(codeName(status), description(status));
     }
 
-    /** For example {@code NotFound}. */
+    /** Returns Go's name for the status code, for example {@code NotFound}. */
     static String codeName(Status status) {
         var name = new StringBuilder();
         for (var word : status.getCode().name().split("_")) {
@@ -23,7 +23,7 @@ public final class GrpcErrorFormatter {
         return name.toString();
     }
 
-    /** Connection failures carry their reason in the cause. */
+    /** Prefers the cause's message, which holds the reason for a connection failure. */
     private static String description(Status status) {
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null

@@ -73,7 +73,9 @@ final class HttpProbeClient {
         return text.append("\r\n").toString();
     }
 
-    /** A line break in a value would inject another header or request. */
+    /**
+     * Rejects invalid header names and values; a line break would inject another header or request.
+     */
     private static void validateHeader(String name, String value) throws IOException {
         if (!TOKEN.matcher(name).matches()) {
             throw new IOException("net/http: invalid header field name \"%s\"".formatted(name));

@@ -30,7 +30,9 @@ record HttpUrl(boolean https, String host, int port, String path) {
     }
 
     /**
-     * @throws IllegalArgumentException if the location is no URL
+     * Resolves a redirect location against this URL.
+     *
+     * @throws IllegalArgumentException if the location is not a URL
      */
     HttpUrl resolve(String location) {
         var next = URI.create(toString()).resolve(location);

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs the host's programs in a container on the host network, which any user of a Docker engine
- * may do. The container idles between calls and is removed by {@link #close}.
+ * Runs the host's programs in a helper container on the host network, which needs Docker access but
+ * not root. The container idles between calls and is removed by {@link #close}.
  */
 public final class EngineHostAccess implements HostAccess, AutoCloseable {
 

@@ -24,7 +24,7 @@ record ImageName(String text) {
         return hasRegistry() ? canonical(text.substring(0, text.indexOf('/'))) : DOCKER_HUB;
     }
 
-    /** Docker Hub has two names. */
+    /** Normalizes {@code index.docker.io} to {@code docker.io}. */
     static String canonical(String registry) {
         return registry.equals("index." + DOCKER_HUB) ? DOCKER_HUB : registry;
     }

@@ -84,7 +84,7 @@ final class ImagePullKeyring {
                         }
                     });
         } catch (JacksonException | IllegalArgumentException malformed) {
-            // The exception's message may quote a password.
+            // Omits the exception, whose message may contain a password.
             LOG.warn("the image pull Secret {} is malformed", id);
         }
         return matches;

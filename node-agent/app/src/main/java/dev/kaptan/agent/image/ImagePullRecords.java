@@ -30,10 +30,11 @@ import java.util.stream.Stream;
  * without a pull (KEP-2535, policy {@code NeverVerifyPreloadedImages}). An image without a record
  * was built or loaded locally, and every Pod may use it.
  *
- * <p>{@code pulled/ID} has one line for each grant. {@code pulling/} has an intent for each pull
- * whose record is not written yet: the repository, then the IDs of the images that were already
- * present. Agents that share an engine must run in one process and share the directory.
- * Thread-safe; methods throw {@link UncheckedIOException} if the directory cannot be used.
+ * <p>{@code pulled/ID} lists the image's accepted credentials (grants), one per line. {@code
+ * pulling/} has an intent file for each pull whose record is not written yet: the repository, then
+ * the IDs of the images that were already present. Agents that share an engine must run in one
+ * process and share the directory. Thread-safe; methods throw {@link UncheckedIOException} if the
+ * directory cannot be used.
  */
 public final class ImagePullRecords {
     private static final String ANONYMOUS = "anonymous";
@@ -41,7 +42,10 @@ public final class ImagePullRecords {
     /** Keeps one agent from pruning a record that another has just renewed. */
     private static final ReentrantLock WRITING = new ReentrantLock();
 
-    /** The intents of this process's running pulls; all others were interrupted. */
+    /**
+     * The intent files of this process's running pulls; any other intent file is from an
+     * interrupted pull.
+     */
     private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final ContainerRuntime runtime;
@@ -62,7 +66,8 @@ public final class ImagePullRecords {
     boolean allows(Image image, Supplier<List<PullCredential>> credentials) {
         try {
             recover();
-            // Intents first: a pull writes its record before it removes its intent.
+            // Reads intent files before records, because a pull writes its record before it deletes
+            // its intent.
             boolean inFlight = false;
             for (var file : list(pulling)) {
                 inFlight |= mayHavePulled(read(file), image);
@@ -107,8 +112,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Resolves the intent of a failed pull immediately, because users often load the image by hand
-     * next.
+     * Pulls the image. On failure, clears the intent file at once, so that an image loaded by hand
+     * next is usable.
      */
     private Image attempt(ImageName name, @Nullable PullCredential credential, Path intent)
             throws IOException {
@@ -123,8 +128,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Gives an image left by a failed or interrupted pull a record without grants. A local build of
-     * the same name is recognized by its lack of a registry digest.
+     * Writes an empty record for an image left by a failed or interrupted pull, so that Pods must
+     * pull it again. Skips local builds, which have no registry digest.
      */
     private void recover() throws IOException {
         for (var file : list(pulling)) {
@@ -140,7 +145,9 @@ public final class ImagePullRecords {
         }
     }
 
-    /** An engine may store an image a moment before its names. */
+    /**
+     * Returns whether the pull may have fetched the image, which can briefly have no tag or digest.
+     */
     private static boolean mayHavePulled(List<String> intent, Image image) {
         var names = Stream.concat(image.tags().stream(), image.digests().stream()).toList();
         return !intent.isEmpty()
@@ -183,8 +190,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Returns grants that match the same Secret after a rotation, or the same login in another
-     * Secret.
+     * Returns the record lines for a credential: its Secret, which survives rotation, and a login
+     * hash, which matches in any Secret.
      */
     private static List<String> grants(Image image, PullCredential credential) {
         var login = credential.credentials();

@@ -43,7 +43,10 @@ record RegistryPattern(String host, String path) {
         return host.contains(":") ? host.substring(host.indexOf(':')) : "";
     }
 
-    /** Not a regular expression: users write the pattern, and this never backtracks. */
+    /**
+     * Matches a {@code *} pattern without a regular expression, so that user input cannot cause
+     * backtracking.
+     */
     private static boolean glob(String pattern, String label) {
         var parts = List.of(pattern.split("\\*", -1));
         if (parts.size() == 1) {

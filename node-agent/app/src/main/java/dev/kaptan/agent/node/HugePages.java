@@ -18,7 +18,7 @@ record HugePages(Path directory) {
     private static final String RESOURCE = "hugepages-";
     private static final Pattern SIZE = Pattern.compile("hugepages-(\\d+)kB");
 
-    /** Nodes list these sizes even if they have no such pages. */
+    /** The page sizes that are always reported, even with zero pages. */
     private static final Map<String, Long> DEFAULT_SIZES =
             Map.of(RESOURCE + "2Mi", 0L, RESOURCE + "1Gi", 0L);
 

@@ -47,7 +47,7 @@ public final class NetworkRulesCondition {
                         .build();
     }
 
-    /** Returns whether it is still unknown if the Node's rules work. */
+    /** Returns whether the condition's status is still Unknown. */
     public static boolean isPending(List<NodeCondition> conditions) {
         return conditions.stream()
                 .anyMatch(

@@ -39,8 +39,8 @@ public final class NodeStatusReporter implements Runnable {
     private static final Duration STATUS_REPORT_INTERVAL = Duration.ofMinutes(5);
 
     /**
-     * Starts short: during cluster startup, the API server and the Pod CIDR become available any
-     * moment.
+     * Starts with a short delay, because the API server and the Pod CIDR appear quickly during
+     * cluster startup.
      */
     private static final Backoff RETRY =
             Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
@@ -107,10 +107,10 @@ public final class NodeStatusReporter implements Runnable {
         woken.release();
     }
 
-    /** Returns how long to wait before the next report. */
+    /** Reports the status, renews the Lease and returns the delay before the next report. */
     private Duration report() {
         try {
-            // first, because it may block and the Node would be stale by then
+            // Collects before reading the Node, which would go stale while collection blocks.
             var found = collector.collect();
             var known = currentNode();
             var observed = withNetwork(found, known);
@@ -196,10 +196,7 @@ public final class NodeStatusReporter implements Runnable {
         return watched == null ? client.nodes().withName(settings.name()).get() : watched;
     }
 
-    /**
-     * Only a status that the API server accepted counts as reported; otherwise the retry is
-     * immediate.
-     */
+    /** Records the time of a successful status write, and emits events for changed conditions. */
     private Node afterStatusWrite(List<NodeCondition> before, Node written) {
         reported = clock.instant();
         for (var reason : NodeConditionEvents.between(before, conditions(written))) {
@@ -239,7 +236,7 @@ public final class NodeStatusReporter implements Runnable {
         return client.nodes().resource(changed).update();
     }
 
-    /** Ignores differences in heartbeat times. */
+    /** Returns whether the status has changed, ignoring heartbeat times. */
     static boolean changed(@Nullable NodeStatus old, NodeStatus fresh) {
         return old == null
                 || !old.getCapacity().equals(fresh.getCapacity())
@@ -252,7 +249,7 @@ public final class NodeStatusReporter implements Runnable {
                 || !states(old.getConditions()).equals(states(fresh.getConditions()));
     }
 
-    /** The API server omits the empty name of the default handler. */
+    /** Restores the default handler's empty name, which the API server omits. */
     private static List<NodeRuntimeHandler> handlers(NodeStatus status) {
         return status.getRuntimeHandlers().stream()
                 .map(handler ->

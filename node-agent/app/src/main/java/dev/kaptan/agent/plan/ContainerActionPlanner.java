@@ -29,7 +29,10 @@ final class ContainerActionPlanner {
         this.sandbox = sandbox;
     }
 
-    /** Returns false if the Pod has finished: nothing is running and nothing will restart. */
+    /**
+     * Plans the init and main containers. Returns false if the Pod has finished: nothing is running
+     * and nothing will restart.
+     */
     boolean addAll() {
         var init = InitContainerPlan.of(view, sandbox);
         if (init.failed()) {

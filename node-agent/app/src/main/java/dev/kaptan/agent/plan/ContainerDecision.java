@@ -56,7 +56,9 @@ sealed interface ContainerDecision {
                 : forLostSandbox(spec, latest, view);
     }
 
-    /** All containers of the Pod restart together, regardless of how this one exited. */
+    /**
+     * Decides for a container during a RestartAllContainers restart, regardless of its exit code.
+     */
     private static ContainerDecision forRestartAll(
             PodContainer spec, Container latest, PodSnapshot view) {
         var inBackoff = RestartAllRounds.backoff(view);

@@ -21,7 +21,10 @@ public record ContainerStartFailure(
         return backOff.since().plus(backOff.delay());
     }
 
-    /** A pull failure turns into a backoff with its own waiting reason. */
+    /**
+     * Returns whether the status now shows {@code ImagePullBackOff} instead of {@code
+     * ErrImagePull}.
+     */
     public boolean showsBackOff(Instant now) {
         return reason.equals(IMAGE_PULL) && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
     }

@@ -36,7 +36,7 @@ public final class PodActionPlanner {
         return planNewSandbox(view, latest, runs);
     }
 
-    /** Containers cannot join a sandbox that has no IP address. */
+    /** Returns whether the sandbox is running and has an IP address or uses the host network. */
     private static boolean usable(Sandbox sandbox, PodSnapshot view) {
         return sandbox.running()
                 && (PodAccessors.usesHostNetwork(view.pod()) || sandbox.ip() != null);
@@ -65,7 +65,10 @@ public final class PodActionPlanner {
         return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
     }
 
-    /** Sidecars and init containers alone do not justify a new sandbox. */
+    /**
+     * Returns whether a main container needs to run; sidecars and init containers alone get no new
+     * sandbox.
+     */
     private static boolean hasWork(PodSnapshot view) {
         return PodContainer.mainContainers(view.pod()).stream()
                 .anyMatch(main ->

@@ -38,15 +38,14 @@ public record PodSnapshot(
         return PodLifecycleState.of(pod, eviction, now);
     }
 
-    /**
-     * Returns the round in which containers now start: 0 until the first restart of all containers.
-     */
+    /** Returns the current round: the number of RestartAllContainers restarts so far. */
     int round() {
         return RestartAllRounds.current(this);
     }
 
     /**
-     * Returns whether a container ran in an earlier round and restarts together with all others.
+     * Returns whether the container predates the latest RestartAllContainers restart and must
+     * restart.
      */
     public boolean restartsWithAll(@Nullable Container latest) {
         return latest != null

@@ -86,7 +86,10 @@ final class PluginRegistrar {
                 registrationSocket.socket(), CALL_TIMEOUT, RegistrationGrpc::newBlockingStub, call);
     }
 
-    /** A registrar that is no longer listening restarts with a new socket. */
+    /**
+     * Sends the registration result to the plugin. Only logs a failure: a restarted plugin
+     * registers again with a new socket.
+     */
     private void notifyStatus(RegistrationSocket registrationSocket, String error) {
         var status =
                 RegistrationStatus.newBuilder()

@@ -31,7 +31,7 @@ public final class PluginWatcher {
     private static final Backoff RETRY =
             Backoff.exponential(Duration.ofMillis(500), Duration.ofMinutes(2));
 
-    /** Some registrars use a subdirectory. */
+    /** Scan depth; some plugins put their socket in a subdirectory. */
     private static final int DEPTH = 2;
 
     private final Path registry;

@@ -23,7 +23,7 @@ public final class SpdyPortForwarder implements PortForwarder {
 
     public static final String PROTOCOL = "portforward.k8s.io";
 
-    /** The WebSocket subprotocol that tunnels it. */
+    /** The WebSocket subprotocol that tunnels SPDY port forwarding. */
     public static final String TUNNELLED = "SPDY/3.1+" + PROTOCOL;
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyPortForwarder.class);
@@ -81,7 +81,8 @@ public final class SpdyPortForwarder implements PortForwarder {
                 frames.reset(stream);
                 return;
             }
-            // Clients before Kubernetes 1.4 send no id, and open the error stream first.
+            // Without a request ID (clients before 1.4), pairs a data stream with the error stream
+            // opened just before it.
             var request = headers.getOrDefault("requestid", "of " + (data ? stream - 2 : stream));
             var other = unpaired.remove(request);
             if (other == null && unpaired.size() == MAX_UNPAIRED_STREAMS) {

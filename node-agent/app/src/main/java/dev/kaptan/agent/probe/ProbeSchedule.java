@@ -23,7 +23,7 @@ record ProbeSchedule(
                 orDefault(probe.getFailureThreshold(), 3));
     }
 
-    /** On the wire, zero means unset, except for the initial delay. */
+    /** Treats zero as unset, as the API does. */
     private static int orDefault(@Nullable Integer value, int fallback) {
         return value == null || value <= 0 ? fallback : value;
     }

@@ -77,14 +77,14 @@ public final class CachingConfigSource implements ConfigSource {
     private synchronized FutureTask<? extends @Nullable HasMetadata> task(
             CacheKey key, Supplier<? extends @Nullable HasMetadata> read) {
         var oldest = clock.instant().minus(ttl);
-        // Secrets must not stay in memory longer than they are useful.
+        // Evicts all expired entries, so that Secrets do not stay in memory.
         entries.values().removeIf(entry -> !entry.loadedAt().isAfter(oldest));
         return entries.computeIfAbsent(
                         key, absent -> new CacheEntry(clock.instant(), new FutureTask<>(read::get)))
                 .task();
     }
 
-    /** Failures are not cached. */
+    /** Removes a failed load, so that failures are not cached. */
     private synchronized void invalidate(CacheKey key, FutureTask<?> task) {
         entries.computeIfPresent(key, (same, entry) -> entry.task() == task ? null : entry);
     }

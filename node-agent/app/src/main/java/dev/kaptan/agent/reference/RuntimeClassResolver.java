@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Resolves RuntimeClassResolver to runtime handlers. Calls may block on the API server. */
+/** Resolves RuntimeClasses to runtime handlers. Calls may block on the API server. */
 @FunctionalInterface
 public interface RuntimeClassResolver {
 

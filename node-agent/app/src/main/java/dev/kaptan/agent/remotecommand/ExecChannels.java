@@ -17,7 +17,7 @@ public final class ExecChannels {
     static final byte ERROR = 3;
     static final byte RESIZE = 4;
 
-    /** Followed by the number of the channel that ends (v5 only). */
+    /** The v5 close signal, followed by the number of the closed channel. */
     static final byte CLOSE = (byte) 255;
 
     /** Receives encoded frames. Called by one thread at a time. */

@@ -49,7 +49,7 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Clients treat a stream that ends without a Status as a success. */
+    /** Sends the exit code or the runtime's error; clients treat a missing Status as success. */
     private void sendExitStatus() throws IOException, InterruptedException {
         try {
             channels.sendExitStatus(session.awaitExit());
@@ -92,7 +92,7 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Parses only JSON: a short YAML document can expand beyond the available memory. */
+    /** Parses a terminal size as JSON only, because YAML aliases could exhaust the heap. */
     static Map<?, ?> size(byte[] json) {
         return JsonMapper.shared().readValue(json, Map.class);
     }

@@ -138,7 +138,8 @@ public final class SpdyExecHandler implements ClientStreamHandler {
             if (running != null) {
                 pass(running, stream, bytes);
             } else if (!missing.isEmpty()) {
-                // nothing consumes the data yet, and it must not be dropped silently
+                // Resets the stream instead of silently dropping data sent before all streams are
+                // open.
                 frames.reset(stream);
             }
         }

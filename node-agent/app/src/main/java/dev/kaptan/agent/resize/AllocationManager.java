@@ -115,7 +115,10 @@ public final class AllocationManager {
         return new PodAllocation(allocatedSizes(pod, observed), Map.of()).applyTo(pod);
     }
 
-    /** Containers that were never created get whatever the Pod spec says at creation. */
+    /**
+     * Returns the allocated resources by container name. Omits containers that were never created,
+     * which use the Pod spec.
+     */
     private Map<String, ResizableResources> allocatedSizes(Pod pod, ObservedPod observed) {
         var allocated = new HashMap<String, ResizableResources>();
         for (var container : PodContainer.all(pod)) {

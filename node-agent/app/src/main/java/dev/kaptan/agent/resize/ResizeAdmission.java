@@ -15,7 +15,7 @@ sealed interface ResizeAdmission {
     record Rejected(String reason, String message) implements ResizeAdmission {}
 
     /**
-     * A resource that does not grow always fits.
+     * Checks whether a resize fits. A resource that does not grow always fits.
      *
      * @param allocated the Pod's allocated resources
      * @param used the resources of all other Pods

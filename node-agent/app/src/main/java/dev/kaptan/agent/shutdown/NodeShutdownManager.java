@@ -95,7 +95,10 @@ public final class NodeShutdownManager {
         }
     }
 
-    /** Static Pods restart with the host, so they must not be marked as failed. */
+    /**
+     * Returns the Pods to terminate. Skips static Pods, which restart with the host and must not be
+     * marked as failed.
+     */
     private List<Pod> active() {
         return pods.get().stream()
                 .filter(pod -> !PodAccessors.isTerminal(pod) && !PodAccessors.isStatic(pod))

@@ -50,7 +50,7 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
         return byPriority.values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Omits groups without Pods. */
+    /** Groups the Pods by priority, lowest first, omitting empty groups. */
     List<PriorityGroup> groups(Collection<Pod> pods) {
         var groups = new TreeMap<Integer, List<Pod>>();
         for (var pod : pods) {

@@ -42,7 +42,7 @@ public final class SimulatedContainerScript implements ContainerScript {
         return "the annotation %s says %s".formatted(SimulatedPodOutcome.ANNOTATION, outcome);
     }
 
-    /** The only exec commands are probes that are meant to fail. */
+    /** Always fails: exec is used only for the readiness probe of a never-ready Pod. */
     @Override
     public ExecResult exec(Container container, List<String> command, byte[] stdin) {
         var message = annotationMessage(String.join(" ", command));

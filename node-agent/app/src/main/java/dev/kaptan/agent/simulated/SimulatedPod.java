@@ -69,12 +69,12 @@ public final class SimulatedPod {
                 .build();
     }
 
-    /** Every command in a simulated container fails. */
+    /** Returns an exec probe, which always fails in a simulated container. */
     private static Probe failing() {
         return new ProbeBuilder().withNewExec().withCommand(NEVER_READY).endExec().build();
     }
 
-    /** Replaces volumes that would touch the host's files or use memory. */
+    /** Replaces hostPath, emptyDir, CSI and NFS volumes with a plain emptyDir. */
     private static Volume volume(Volume volume) {
         return volume.getHostPath() == null
                         && volume.getEmptyDir() == null

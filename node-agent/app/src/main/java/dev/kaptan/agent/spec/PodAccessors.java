@@ -19,10 +19,7 @@ public final class PodAccessors {
     /** Upstream's default of {@code terminationGracePeriodSeconds}. */
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
-    /**
-     * A hundred years: the API accepts any number of seconds, but deadlines are computed in
-     * nanoseconds.
-     */
+    /** Caps grace periods at 100 years, so that deadlines in nanoseconds do not overflow. */
     private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
 
     /** The minimum priority of critical Pods. */

@@ -145,7 +145,7 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
                 .orElse(null);
     }
 
-    /** The API uses a separate type with the same fields for ephemeral containers. */
+    /** Converts an EphemeralContainer to a Container, which has the same fields. */
     private static Container asContainer(EphemeralContainer spec) {
         return Serialization.unmarshal(Serialization.asJson(spec), Container.class);
     }

@@ -97,7 +97,7 @@ public record ResizableResources(SortedMap<String, String> amounts) {
         return amount("limits.memory");
     }
 
-    /** Returns the given resources with this CPU and memory. */
+    /** Returns a copy of the requirements with their CPU and memory replaced by these. */
     public ResourceRequirements applyTo(@Nullable ResourceRequirements others) {
         var changed = new ResourceRequirements();
         changed.setClaims(others == null ? null : others.getClaims());

@@ -72,7 +72,10 @@ public final class MirrorPodSyncer {
         }
     }
 
-    /** Makes at most one write per Pod; the next sync sees the result. */
+    /**
+     * Deletes stale mirror Pods and creates missing ones, with at most one write per Pod in each
+     * sync.
+     */
     private void mirrorAll(Node owner) {
         var apiPods = bound.get();
         for (var object : apiPods) {
@@ -89,7 +92,7 @@ public final class MirrorPodSyncer {
         }
     }
 
-    /** A rejected write, such as for a Pod that references a Secret, does not affect other Pods. */
+    /** Writes a mirror Pod. A failure is logged and delays only this Pod's next write. */
     private void writeWithBackoff(Pod pod, Consumer<Pod> write) {
         var name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
         if (clock.instant().isBefore(retryAt.getOrDefault(name, Instant.MIN))) {
@@ -104,9 +107,7 @@ public final class MirrorPodSyncer {
         }
     }
 
-    /**
-     * The API server assigns its own UID. The Node owns the mirror Pod, which is deleted with it.
-     */
+    /** Builds the mirror Pod, without a UID and owned by the Node. */
     static Pod buildMirrorPod(Pod pod, Node owner) {
         return new PodBuilder(pod)
                 .editMetadata()

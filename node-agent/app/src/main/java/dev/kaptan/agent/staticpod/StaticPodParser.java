@@ -104,7 +104,9 @@ final class StaticPodParser {
                         .flatMap(amounts -> amounts.values().stream()));
     }
 
-    /** The client parses quantities lazily, when an invalid one would fail all Pods. */
+    /**
+     * Validates a quantity now; fabric8 parses it lazily, and a later error would affect all Pods.
+     */
     private static void check(Quantity quantity) {
         try {
             Quantity.getAmountInBytes(quantity);
@@ -128,7 +130,7 @@ final class StaticPodParser {
 
     private static String hash(String node, String file, String text) {
         try {
-            // identifies a version; not used for security
+            // MD5 only identifies a manifest version; it is not used for security.
             var digest = MessageDigest.getInstance("MD5");
             digest.update(
                     "host:%s file:%s ".formatted(node, file).getBytes(StandardCharsets.UTF_8));

@@ -64,7 +64,10 @@ final class ContainerStateGenerator {
                 : notStarted(container);
     }
 
-    /** A container in backoff is shown as waiting; its exit becomes its last state. */
+    /**
+     * Returns whether an exited container awaits a restart; it is then shown as waiting, with its
+     * exit as the last state.
+     */
     boolean waitsAfterExit(PodContainer container, List<Container> instances) {
         return !instances.isEmpty()
                 && ObservedPod.exit(instances.getFirst()) != null
@@ -137,7 +140,10 @@ final class ContainerStateGenerator {
                 && !input.view().observed().runsAnything();
     }
 
-    /** A container that follows an init container that never succeeded cannot have run. */
+    /**
+     * Returns whether all preceding init containers succeeded, so that the container could have
+     * run.
+     */
     private boolean couldHaveRun(PodContainer container) {
         return PodContainer.initContainers(input.view().pod()).stream()
                 .takeWhile(init -> !init.name().equals(container.name()))

@@ -78,9 +78,7 @@ final class PodPhase {
         return initFailed(specs, statuses, PodPhase::lastTermination);
     }
 
-    /**
-     * Returns whether an init container has failed in the round in which all containers restart.
-     */
+    /** Returns whether an init container has failed since the last RestartAllContainers restart. */
     private static boolean initFailedInCurrentRound(
             List<PodContainer> specs, List<ContainerStatus> statuses) {
         return initFailed(specs, statuses, status -> status.getState().getTerminated());

@@ -70,7 +70,7 @@ public final class PodStatusGenerator {
         }
     }
 
-    /** A terminated Pod keeps its IP address in its status. */
+    /** Returns the Pod IP; a terminated Pod keeps the one in its status. */
     private static @Nullable String ip(PodStatusInput input) {
         var pod = input.view().pod();
         if (PodAccessors.usesHostNetwork(pod)) {

@@ -39,7 +39,7 @@ record FsGroup(int gid) {
         }
     }
 
-    /** Applies to a directory and its symlinks, but not to its other contents. */
+    /** Grants group read access to a directory and its symlinks only. */
     void grantReadShallow(Path directory) throws IOException {
         grant(directory, READ);
         try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
@@ -54,8 +54,8 @@ record FsGroup(int gid) {
     }
 
     /**
-     * Applies to the whole tree, which can be slow, so it runs once per Pod. Does not follow
-     * symlinks.
+     * Grants group write access to the whole tree without following symlinks. Slow, so it runs once
+     * per Pod.
      */
     void grantWriteRecursively(Path root) throws IOException {
         Files.walkFileTree(

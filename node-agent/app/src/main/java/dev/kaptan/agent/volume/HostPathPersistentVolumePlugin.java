@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Handles {@code hostPath} PersistentVolumes, which only their path ties to a node. */
+/** Handles {@code hostPath} PersistentVolumes. */
 final class HostPathPersistentVolumePlugin implements PersistentVolumePlugin {
 
     @Override

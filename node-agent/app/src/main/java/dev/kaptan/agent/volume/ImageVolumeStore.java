@@ -105,8 +105,8 @@ public final class ImageVolumeStore {
 
     private boolean isUnpacked(Path marker) {
         try {
-            // After a power failure or on a full disk the marker may be empty, which would expose
-            // all images.
+            // Treats an empty marker (power failure, full disk) as missing; it would otherwise
+            // expose all images.
             var name = Files.exists(marker) ? Files.readString(marker) : "";
             return !name.isEmpty() && Files.isDirectory(unpacked.resolve(name));
         } catch (IOException e) {
@@ -139,7 +139,8 @@ public final class ImageVolumeStore {
     }
 
     private void unpackLayers(Image image, String name) throws IOException {
-        // The engine may export the whole image before its first layer can be unpacked.
+        // Requires twice the image size, because the engine may export the whole image before it is
+        // unpacked.
         requireFreeSpace(2 * image.sizeBytes());
         Files.createDirectories(unpacked);
         AtomicWriter.setMode(unpacked, 0700);
@@ -181,7 +182,7 @@ public final class ImageVolumeStore {
         }
     }
 
-    /** An image that is being unpacked, or just was, is in use by a Pod. */
+    /** Removes the image unless a Pod uses it or it is being unpacked. */
     private void removeUnused(String name) throws IOException {
         var id = name.replace(UNFINISHED, "");
         var lock = locks.computeIfAbsent(id, any -> new ReentrantLock());

@@ -157,7 +157,8 @@ final class LayerUnpacker {
             case SYMBOLIC_LINK -> Files.createSymbolicLink(target, Path.of(entry.link()));
             case HARD_LINK -> Files.createLink(target, hardLinkTarget(entry.link()));
             case OTHER -> {
-                // device nodes in a volume would give access to devices that belong to others
+                // Skips device nodes and other special files, which could give access to the host's
+                // devices.
                 return;
             }
         }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** The layout of a Pod's files in the agent's data directory, which matches upstream's. */
 public final class PodDirectories {
 
-    /** Other characters would allow path traversal. */
+    /** Allows only UIDs that cannot cause path traversal. */
     private static final Pattern UID = Pattern.compile("[\\w-]+");
 
     private final Path pods;

@@ -129,7 +129,7 @@ final class PvcVolumePlugin implements VolumePlugin {
         return true;
     }
 
-    /** A deleted or terminating claim does not affect a running Pod. */
+    /** Refreshes the bound volume. Does nothing if the claim or volume no longer exists. */
     @Override
     public void refresh(VolumeSetupContext setup) throws IOException {
         var link = link(setup.pod(), setup.volume());

@@ -66,7 +66,10 @@ public final class SafeTreeRemover {
         return found;
     }
 
-    /** The next pass removes what a container added in the meantime, up to a retry limit. */
+    /**
+     * Deletes an emptied directory. If a container has refilled it, leaves it for the next pass, up
+     * to a retry limit.
+     */
     private void deleteEmptied(Path name) throws IOException {
         try {
             top.deleteDirectory(name);

@@ -112,8 +112,9 @@ final class SubPathMounter {
     }
 
     /**
-     * Java cannot create a directory in an open one, but can move one there: from the volume's
-     * root, which containers cannot replace, or, across a submount, from the parent's path.
+     * Creates a directory in an open parent. Java has no mkdirat, so this creates it in the
+     * volume's root, which containers cannot replace, and moves it. Across a submount it uses the
+     * parent's path instead.
      *
      * @param path the parent's last known path; if a container has replaced it with a symlink, only
      *     an empty directory is created and removed again

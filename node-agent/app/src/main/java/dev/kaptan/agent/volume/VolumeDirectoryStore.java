@@ -17,7 +17,7 @@ public final class VolumeDirectoryStore {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
     private static final int MODE = 0777;
 
-    /** No volume can have this name. */
+    /** The staging directory; its name is not a valid volume name. */
     private static final String UNFINISHED = ".unfinished";
 
     private final Path root;

@@ -18,9 +18,7 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // written once and never shared
 record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
 
-    /**
-     * All files of a volume are held in memory together; a ConfigMap or Secret has at most 1 MiB.
-     */
+    /** Limits a volume's total size, because all of its files are held in memory together. */
     private static final long MAX_VOLUME_BYTES = 16L << 20;
 
     VolumeFile {

@@ -158,7 +158,7 @@ public final class VolumeManager {
         return name(plugins.of(volume));
     }
 
-    /** The directory name identifies the Pod, see {@link #owns}. */
+    /** Creates the Pod's directory, which marks the Pod as this agent's; see {@link #owns}. */
     private void createPodDirectory(String uid) {
         try {
             Files.createDirectories(directories.of(uid));
@@ -199,7 +199,7 @@ public final class VolumeManager {
         return emptyDirs(pod, DirectoryUsage::of);
     }
 
-    /** Returns the number of files in the same volumes. */
+    /** Returns the number of files in disk-backed {@code emptyDir} volumes, by volume name. */
     public Map<String, Long> emptyDirFiles(Pod pod) {
         return emptyDirs(pod, DirectoryUsage::files);
     }

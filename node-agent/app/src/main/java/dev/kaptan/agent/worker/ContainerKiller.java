@@ -28,8 +28,7 @@ import java.util.function.Consumer;
 public final class ContainerKiller {
 
     /**
-     * As upstream, every container gets its stop signal, however little of the grace period
-     * remains.
+     * As upstream, a container gets at least this long between its stop signal and being killed.
      */
     private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(2);
 
@@ -89,7 +88,7 @@ public final class ContainerKiller {
                 });
     }
 
-    /** Orphans have no spec, so there are no hooks to run. */
+    /** Stops the containers of an orphaned Pod, without preStop hooks because it has no spec. */
     void killOrphans(PodAction.KillContainers kill) {
         inParallel(
                 kill.targets(),

@@ -13,8 +13,7 @@ import java.time.Duration;
 /** Runs a container's postStart and preStop hooks. */
 public final class LifecycleHookRunner {
     /**
-     * Upstream has no timeout for postStart hooks; this one keeps a hanging hook from blocking
-     * everything.
+     * Keeps a hanging postStart hook from blocking the Pod worker. Upstream has no such timeout.
      */
     private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 
@@ -26,7 +25,7 @@ public final class LifecycleHookRunner {
         this.events = events;
     }
 
-    /** Returns whether the container may keep running. */
+    /** Runs the postStart hook, if any. Returns false if it fails. */
     boolean postStart(Pod pod, HandlerTarget target) {
         var lifecycle = target.container().spec().getLifecycle();
         if (lifecycle == null || lifecycle.getPostStart() == null) {
@@ -44,7 +43,7 @@ public final class LifecycleHookRunner {
         return lifecycle != null && lifecycle.getPreStop() != null;
     }
 
-    /** Runs for no longer than the grace period. */
+    /** Runs the preStop hook for at most the grace period. */
     void preStop(Pod pod, HandlerTarget target, Duration grace) {
         var hook = target.container().spec().getLifecycle().getPreStop();
         var handlerResult = handlerRunner.run(hook, target, grace);

@@ -73,9 +73,8 @@ public final class PodActionExecutor {
     }
 
     /**
-     * @throws ContainerRuntimeException if the rest of the plan cannot be executed now
-     * @throws VolumeException likewise
-     * @throws PodConfigException likewise
+     * Executes one action. A {@link ContainerRuntimeException}, {@link VolumeException} or {@link
+     * PodConfigException} means that the rest of the plan cannot be executed now.
      */
     void execute(Pod pod, PodAction podAction, PodWorkerState memory) {
         switch (podAction) {
@@ -145,7 +144,10 @@ public final class PodActionExecutor {
         devices.prepare(pod);
     }
 
-    /** Removes the Pod's directory last, because the agent knows the Pod only through it. */
+    /**
+     * Releases the devices, then removes the Pod's directory, which is the agent's last record of
+     * the Pod.
+     */
     private void remove(String uid) {
         devices.release(uid);
         volumes.remove(uid);
@@ -246,7 +248,10 @@ public final class PodActionExecutor {
         }
     }
 
-    /** Fails closed: an isolated Pod does not run on a host that cannot isolate it. */
+    /**
+     * Rejects the container start if the node cannot enforce the NetworkPolicies that select the
+     * Pod.
+     */
     private void requirePolicies(Pod pod, String container, @Nullable String address) {
         var failure = address == null ? null : network.get().enforcePolicies(pod, address);
         if (failure != null) {

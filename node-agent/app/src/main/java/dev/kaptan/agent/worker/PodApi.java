@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 
 import org.jspecify.annotations.Nullable;
 
-/** The agent's Pod writes to the API server. Calls block and throw the client's exceptions. */
+/**
+ * Writes Pod status and deletions to the API server. Calls block and throw the client's exceptions.
+ */
 public interface PodApi {
 
     /**

@@ -36,7 +36,10 @@ public final class PodResizer {
         this.nodeMemory = nodeMemory;
     }
 
-    /** Returns the Pod with its allocated resources, which may differ from the requested ones. */
+    /**
+     * Tries to allocate the requested resources and records resize events. Returns the Pod with its
+     * allocated resources.
+     */
     Pod allocate(Pod pod, ObservedPod observed, PodWorkerState memory) {
         var response = allocations.allocate(pod, observed);
         if (response.accepted()) {
@@ -111,7 +114,7 @@ public final class PodResizer {
         allocations.recordApplied(container, size);
     }
 
-    /** A limit below the current usage would kill the container. */
+    /** Rejects a memory limit decrease below the current usage, which would kill the container. */
     private void requireUsageBelowLimit(Container container, ResizableResources size) {
         long limit = size.memoryLimit();
         var now = allocations.size(container);

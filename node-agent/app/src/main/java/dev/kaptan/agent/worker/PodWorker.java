@@ -53,7 +53,9 @@ final class PodWorker implements Runnable {
     /** The admission retry interval for a Pod that waits for others to terminate. */
     private static final Duration ADMISSION_RETRY = Duration.ofSeconds(1);
 
-    /** Syncs this long after a Pod's creation are unrelated to its startup. */
+    /**
+     * The Pod age after which each sync starts its own trace instead of joining the startup trace.
+     */
     private static final Duration STARTUP_WINDOW = Duration.ofHours(1);
 
     private final String uid;
@@ -108,9 +110,7 @@ final class PodWorker implements Runnable {
     private void awaitWork(Instant nextSync) throws InterruptedException {
         while (!awaitWake(earlier(nextSync, nextVolumeCheck()))
                 && context.clock().instant().isBefore(nextSync)
-                && !volumesChanged()) {
-            // nothing to do yet
-        }
+                && !volumesChanged()) {}
     }
 
     /** Returns whether the worker was woken before the given time. */
@@ -245,11 +245,12 @@ final class PodWorker implements Runnable {
         context.events().warning(pod, null, reason, why);
         memory.setWritten(
                 context.api().updateStatus(pod, PodStatusGenerator.rejected(pod, reason, why)));
-        // The status of a static Pod without a mirror Pod is not written yet.
+        // Delay the next sync if the status was not written, as for a static Pod without a mirror
+        // Pod.
         return context.clock().instant().plus(memory.hasWritten() ? Duration.ZERO : MAX_RETRY);
     }
 
-    /** Capacity may become available when other Pods terminate or shrink. */
+    /** Returns when to retry a deferred resize, or {@code Instant.MAX} if there is none. */
     private Instant deferredResizeRetryTime(PodSnapshot view) {
         return "Deferred".equals(view.resizing().pendingReason())
                 ? context.clock().instant().plus(RESIZE_RETRY)
@@ -338,7 +339,8 @@ final class PodWorker implements Runnable {
                         new PodStatusInput(
                                 view, plan.backedOff(), memory.messages(), context.hostIp()));
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
-            // other Pods may use them once this one has terminated
+            // Release the devices before reporting termination, after which other Pods may use
+            // them.
             context.steps().releaseDevices(pod);
         }
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
@@ -347,7 +349,7 @@ final class PodWorker implements Runnable {
         }
     }
 
-    /** Skips Pods that were already running before this agent started. */
+    /** Records the Pod's start latency once, unless it was running before this agent started. */
     private void recordStartLatency(Pod pod, PodStatus status) {
         var before = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (!hasRun && "Running".equals(status.getPhase())) {

@@ -53,7 +53,7 @@ final class PodWorkerState {
         volumeSources = sources;
     }
 
-    /** Returns the messages that were not in the previous set. */
+    /** Stores the current event messages and returns those that are new since the last call. */
     Set<String> newlyAnnounced(Set<String> current) {
         var fresh = new HashSet<>(current);
         fresh.removeAll(announced);
@@ -90,7 +90,7 @@ final class PodWorkerState {
         return changed;
     }
 
-    /** Returns whether a resize was in progress before. */
+    /** Records whether a resize is in progress and returns the previous value. */
     boolean resizeInProgress(boolean now) {
         boolean before = resizeInProgress;
         resizeInProgress = now;
@@ -98,8 +98,8 @@ final class PodWorkerState {
     }
 
     /**
-     * Returns whether this size is rejected for the first time; the size is empty if none is
-     * rejected.
+     * Records the rejected resize (empty for none) and returns whether it differs from the previous
+     * one.
      */
     boolean isNewlyRejected(String size) {
         boolean changed = !size.equals(rejectedResize);
@@ -107,7 +107,7 @@ final class PodWorkerState {
         return changed;
     }
 
-    /** Returns whether the last status was written; the Pod object may be missing. */
+    /** Returns whether the last status update reached an existing Pod object. */
     boolean hasWritten() {
         return written != null;
     }

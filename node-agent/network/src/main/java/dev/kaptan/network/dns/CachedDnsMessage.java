@@ -25,7 +25,7 @@ record CachedDnsMessage(byte[] wire, List<Integer> ttlOffsets, Instant received)
         return new CachedDnsMessage(wire, ttlOffsets(ByteBuffer.wrap(wire)), received);
     }
 
-    /** The codec wrote the message, so it is well-formed. */
+    /** Finds the offset of each TTL field. Assumes a well-formed message. */
     private static List<Integer> ttlOffsets(ByteBuffer wire) {
         int questions = wire.getShort(4);
         int records = wire.getShort(6) + wire.getShort(8) + wire.getShort(10);

@@ -90,7 +90,7 @@ final class CachingResolver implements UpstreamResolver {
         if (known != null) {
             var cacheEntry = known.message().at(now);
             cacheEntry.removeAllRecords(Section.QUESTION);
-            // keep this client's capitalization
+            // Echo the question with this client's capitalization.
             cacheEntry.addRecord(query.getQuestion(), Section.QUESTION);
             return cacheEntry;
         }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class ClusterZone {
 
-    /** CoreDNS' default, in seconds. */
+    /** The TTL of cluster records in seconds, as in CoreDNS. */
     static final long TTL = 5;
 
     private static final Pattern DASHED_ADDRESS =

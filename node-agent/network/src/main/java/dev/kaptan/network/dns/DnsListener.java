@@ -30,8 +30,8 @@ final class DnsListener implements Closeable {
     private static final int MAX_UDP_PAYLOAD = 1232;
 
     /**
-     * Higher than the {@link ConcurrencyLimitedResolver} limits, in total and per client, to leave
-     * headroom for cluster names, which resolve immediately.
+     * The limit on concurrent queries. It exceeds the {@link ConcurrencyLimitedResolver} limit, so
+     * that cluster names still resolve while upstream servers are slow.
      */
     private static final int MAX_CONCURRENT = 3 * ConcurrencyLimitedResolver.MAX_CONCURRENT;
 

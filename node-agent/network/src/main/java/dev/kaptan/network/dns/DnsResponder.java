@@ -107,7 +107,10 @@ final class DnsResponder {
         }
     }
 
-    /** Stub resolvers in containers do not resolve CNAME targets themselves. */
+    /**
+     * Adds the records of a CNAME's target to the reply, because stub resolvers do not follow
+     * CNAMEs.
+     */
     private void followCname(Message reply, Name target, int type, boolean overTcp) {
         var question = Message.newQuery(Record.newRecord(target, type, DClass.IN));
         var answer = answerOnce(question, overTcp);
@@ -115,7 +118,7 @@ final class DnsResponder {
                 .forEach(record -> reply.addRecord(record, Section.ANSWER));
     }
 
-    /** Does not follow a second CNAME in the cluster zone, because two could form a loop. */
+    /** Answers a query without following CNAMEs in the cluster zone, which could form a loop. */
     private Message answerOnce(Message query, boolean overTcp) {
         var name = query.getQuestion().getName();
         if (!zone.has(name)) {

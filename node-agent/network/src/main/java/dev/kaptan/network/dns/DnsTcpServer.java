@@ -72,7 +72,8 @@ final class DnsTcpServer implements AutoCloseable {
     }
 
     /**
-     * A socket timeout is not enough: an occasional byte would keep a connection open indefinitely.
+     * Closes connections whose query exceeds the timeout. A slow client could evade a socket
+     * timeout.
      */
     private void closeSlowConnections() {
         long now = System.nanoTime();

@@ -16,7 +16,10 @@ import java.util.Set;
  */
 public final class WarningEvents {
 
-    /** An object is often created shortly after another object that references it. */
+    /**
+     * How long a problem must persist to be reported, since a referenced object is often created
+     * shortly afterwards.
+     */
     public static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
     /** Records a warning Event, like {@code EventRecorder::warning}. */

@@ -119,7 +119,7 @@ final class GatewayPortRouter implements HttpRouter {
         }
     }
 
-    /** The sort is stable, so route and rule order breaks ties between equal matches. */
+    /** Sorts the matches by precedence. The sort is stable, so route and rule order breaks ties. */
     private void sort() {
         listeners
                 .values()

@@ -140,6 +140,8 @@ public final class GatewayProxy implements AutoCloseable {
     }
 
     /**
+     * Configures the listeners of each Gateway.
+     *
      * @param owned the UIDs of the Gateways that have a Service
      */
     private void serve(GatewayApiInformers known, Set<String> owned) {

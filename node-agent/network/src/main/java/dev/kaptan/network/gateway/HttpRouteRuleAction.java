@@ -61,7 +61,7 @@ final class HttpRouteRuleAction {
         return filters.stream().map(kind).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    /** Zero means no timeout. */
+    /** Parses a timeout. Returns null, for no timeout, if it is unset or zero. */
     private static @Nullable Duration parseTimeout(@Nullable String text) {
         var duration = text == null ? Duration.ZERO : GoDuration.parseNonNegative(text);
         return duration.isZero() ? null : duration;

@@ -65,7 +65,7 @@ record RequestMatch(
         return type == null || type.equals("Exact");
     }
 
-    /** If a header name is repeated, the first entry wins. */
+    /** Returns the header values by lowercase name. The first entry of a repeated name wins. */
     private static Map<String, String> headers(List<HTTPHeaderMatch> matches) {
         var headers = new LinkedHashMap<String, String>();
         matches.forEach(each ->

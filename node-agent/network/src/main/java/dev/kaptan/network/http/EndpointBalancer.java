@@ -28,7 +28,9 @@ public final class EndpointBalancer implements BackendSelector {
     private final Informer<EndpointSlice> slices;
     private final RandomGenerator random;
 
-    /** Invalidated whenever the Service changes. */
+    /**
+     * The endpoints of each Service port, dropped when the Service or its EndpointSlices change.
+     */
     private final Map<ObjectKey, Map<ServiceBackend, List<BackendEndpoint>>> cachedServers =
             new ConcurrentHashMap<>();
 

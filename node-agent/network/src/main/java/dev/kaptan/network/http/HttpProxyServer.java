@@ -65,7 +65,7 @@ public final class HttpProxyServer implements AutoCloseable {
     private final ThreadPool threads = RequestThreadPools.unbounded("proxy");
     private final HttpClient client = new HttpClient();
 
-    /** Keyed by port. */
+    /** The running servers by port. */
     private final Map<Integer, Server> open = new ConcurrentHashMap<>();
 
     /**

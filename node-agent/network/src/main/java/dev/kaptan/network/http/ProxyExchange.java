@@ -27,7 +27,10 @@ import java.util.stream.Stream;
  */
 final class ProxyExchange {
 
-    /** A deleted Pod stays in the endpoints briefly, so failed attempts are retried. */
+    /**
+     * The attempts per request. Retries are needed because a deleted Pod briefly remains an
+     * endpoint.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
     private static final String RETRY_TAG = "repeated";
@@ -40,9 +43,7 @@ final class ProxyExchange {
     private final Callback callback;
     private final long begun = System.nanoTime();
 
-    /**
-     * Whether the backend's response has started, in which case it completes the client's response.
-     */
+    /** Whether the backend has started to respond, after which the request is not retried. */
     private final AtomicBoolean responded = new AtomicBoolean();
 
     ProxyExchange(
@@ -83,8 +84,7 @@ final class ProxyExchange {
                         .timeout(timeout(), TimeUnit.MILLISECONDS)
                         .onResponseContentSource(this::onResponse);
         if (!tried.isEmpty()) {
-            // Pooled connections use the untagged destination. The tag forces a new connection,
-            // which is not reused.
+            // Retry on a new, single-use connection: the tag bypasses the shared connection pool.
             passed.tag(RETRY_TAG).headers(headers -> headers.put(HttpHeader.CONNECTION, "close"));
         }
         if (hasBody()) {
@@ -158,8 +158,7 @@ final class ProxyExchange {
     }
 
     /**
-     * The client's response is untouched before this call, so the request can be retried until
-     * then.
+     * Streams the backend's response to the client. The request cannot be retried after this call.
      */
     private void onResponse(org.eclipse.jetty.client.Response reply, Content.Source body) {
         responded.set(true);
@@ -177,7 +176,8 @@ final class ProxyExchange {
         var failure = result.getFailure();
         var all = Stream.concat(tried.stream(), Stream.of(backendEndpoint)).toList();
         if (all.size() < MAX_ATTEMPTS && isRetryable(failure)) {
-            // The server may have just closed all pooled connections, so retry on a new one.
+            // Retry on another endpoint, or on a new connection to the same one if there is no
+            // other.
             var other = backendSelector.choose(forward.serviceBackend(), all);
             send(other == null ? backendEndpoint : other, all);
         } else {

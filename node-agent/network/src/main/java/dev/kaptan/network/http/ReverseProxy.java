@@ -85,7 +85,8 @@ final class ReverseProxy extends Handler.Abstract {
             return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400, "the path contains a dot segment");
         }
-        // Jetty has dropped or replaced these bytes, so they cannot be forwarded unchanged.
+        // Reject targets that Jetty has altered while parsing, because they cannot be forwarded
+        // unchanged.
         if (uri.getFragment() != null || uri.getPathQuery().indexOf(NOT_UTF_8) >= 0) {
             return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400,

@@ -111,7 +111,8 @@ final class UpgradeExchange implements TunnelConnection.Backend {
         } else {
             var out = Content.Sink.asOutputStream(response);
             reply.body().transferTo(out);
-            // not closed after a failure, or the client would treat the body as complete
+            // Close only on success, so that the client does not treat a truncated body as
+            // complete.
             out.close();
             end();
         }

@@ -127,7 +127,10 @@ final class IngressRouter {
         return fallback;
     }
 
-    /** A less specific host from another namespace cannot override a host's default backend. */
+    /**
+     * Returns whether a rule may override the host's default backend, which requires the same
+     * namespace.
+     */
     private static boolean mayPrecede(
             ServiceBackend serviceBackend, @Nullable ServiceBackend fallback) {
         return fallback == null

@@ -52,12 +52,12 @@ final class IntervalSet implements NftObject {
         this.name = "ranges_" + PodSet.hash(elements);
     }
 
-    /** The ranges may overlap; there must be at least one. */
+    /** Creates an address set from one or more ranges, which may overlap. */
     static IntervalSet ofAddresses(List<Range> ranges) {
         return new IntervalSet("ipv4_addr", ranges, Ipv4Addresses::text);
     }
 
-    /** The ranges may overlap; there must be at least one. */
+    /** Creates a port set from one or more ranges, which may overlap. */
     static IntervalSet ofPorts(List<Range> ranges) {
         return new IntervalSet("inet_service", ranges, Long::toString);
     }

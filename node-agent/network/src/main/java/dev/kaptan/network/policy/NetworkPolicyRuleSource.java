@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Watches the cluster's NetworkPolicyRuleSource and supplies their rules. Pods and namespaces are
- * watched only while a policy exists.
+ * Watches the cluster's NetworkPolicies and supplies their rules. Pods and namespaces are watched
+ * only while a policy exists.
  */
 public final class NetworkPolicyRuleSource implements RuleSource {
 
@@ -37,7 +37,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
     private static final WatchedResource<Namespace> NAMESPACES =
             WatchedResource.of(Namespace.class);
 
-    /** Within this time, a Pod's IP is expected to reach the API server. */
+    /** How long to wait for a starting Pod's IP to appear in the API. */
     private static final Duration POD_IP_TIMEOUT = Duration.ofMinutes(1);
 
     private record StartingPod(Pod pod, String address, Instant since) {}
@@ -250,7 +250,10 @@ public final class NetworkPolicyRuleSource implements RuleSource {
         return changes;
     }
 
-    /** A Pod that was deleted while starting produces no further events. */
+    /**
+     * Drops expired entries for starting Pods, because a Pod deleted while starting produces no
+     * further events.
+     */
     private void expireStartingPods(PolicyInformers watched) {
         var latest = clock.instant().minus(POD_IP_TIMEOUT);
         starting.forEach((key, start) -> {

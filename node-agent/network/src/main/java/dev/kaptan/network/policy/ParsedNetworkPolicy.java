@@ -175,7 +175,10 @@ record ParsedNetworkPolicy(
         return merged;
     }
 
-    /** Evaluates the selector early, so that an invalid one affects only its own policy. */
+    /**
+     * Returns the selector, or match-all for null. Throws now if it is invalid, so that only its
+     * own policy fails.
+     */
     private static LabelSelector validated(@Nullable LabelSelector selector) {
         if (selector == null) {
             return ALL;

@@ -99,7 +99,7 @@ sealed interface PodSet extends NftObject {
             return "add set %s %s { type ipv4_addr; }\n".formatted(table, name);
         }
 
-        /** The name identifies the selectors, which are expensive to compare. */
+        /** Compares only the name, which identifies the selectors and is cheaper to compare. */
         @Override
         public boolean equals(Object other) {
             return other instanceof SelectorSet selected && selected.name.equals(name);
@@ -177,7 +177,7 @@ sealed interface PodSet extends NftObject {
         }
     }
 
-    /** Short enough for a set name and long enough to avoid collisions. */
+    /** Returns a hash that is short enough for a set name and long enough to avoid collisions. */
     static String hash(String content) {
         return HexFormat.of().formatHex(Sha256.of(content), 0, 10);
     }

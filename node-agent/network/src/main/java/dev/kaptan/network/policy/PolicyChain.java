@@ -28,7 +28,7 @@ record PolicyChain(List<String> rules, List<PolicyRule> policyRules, String name
         return new PolicyChain(rules, policyRules, name);
     }
 
-    /** Only the rules matter, because different policies may produce the same ones. */
+    /** Compares only the name, so that policies with the same nftables rules share a chain. */
     @Override
     public boolean equals(Object other) {
         return other instanceof PolicyChain policyChain && policyChain.name.equals(name);

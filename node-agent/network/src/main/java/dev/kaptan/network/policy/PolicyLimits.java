@@ -11,7 +11,9 @@ import java.util.List;
 /** Limits what one NetworkPolicy can cost a node (ADR 41). */
 final class PolicyLimits {
 
-    /** Each rule becomes up to eight nftables rules in the chain of every selected Pod. */
+    /**
+     * The limit for rules. Each becomes up to eight nftables rules in every selected Pod's chain.
+     */
     static final int MAX_RULES = 256;
 
     /**
@@ -19,7 +21,7 @@ final class PolicyLimits {
      */
     static final int MAX_ENTRIES = 10_000;
 
-    /** Each set may have an element for every Pod in the cluster. */
+    /** The limit for Pod sets, each of which may contain every Pod in the cluster. */
     static final int MAX_POD_SETS = 64;
 
     private PolicyLimits() {}

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Incrementally plans the nftables rules for NetworkPolicyRuleSource. A Pod change is linear in its
+ * Incrementally plans the nftables rules for NetworkPolicies. A Pod change is linear in its
  * namespace's policies and candidate sets, and a policy change in the Pods that it references. Does
  * no I/O. Not thread-safe.
  */
@@ -32,16 +32,17 @@ final class PolicyPlanner {
     private final Map<String, PolicyPod> byAddress = new HashMap<>();
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
 
-    /** Sorted, so that Pods with the same policies get the same chain. */
+    /**
+     * The policies by namespace and name, sorted so that Pods with the same policies get the same
+     * chain.
+     */
     private final Map<String, TreeMap<String, ParsedNetworkPolicy>> policies = new HashMap<>();
 
     private final Map<PodSet, Integer> groups = new LinkedHashMap<>();
     private final Map<String, Set<PodSet>> singleNamespaceSets = new HashMap<>();
     private final Set<PodSet> multiNamespaceSets = new HashSet<>();
 
-    /**
-     * The owners that {@link #updateMembership} has created claims for. Most Pods are in few sets.
-     */
+    /** The current set memberships, each as a set name and a Pod key. */
     private final Set<String> members = new HashSet<>();
 
     private Map<String, List<RuleClaim>> changes = new HashMap<>();
@@ -134,7 +135,7 @@ final class PolicyPlanner {
                 });
     }
 
-    /** Without policies the base chains are removed, so packets traverse no policy rules. */
+    /** Adds the base chains, or removes them if there are no policies. */
     private void updateBaseChains(boolean open) {
         changes.put(
                 "policies",

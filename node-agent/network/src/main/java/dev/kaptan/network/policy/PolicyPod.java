@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The fields of a Pod that NetworkPolicyRuleSource depend on.
+ * The fields of a Pod that NetworkPolicies depend on.
  *
  * @param address its IPv4 address
  * @param local whether this host enforces its policies

@@ -12,8 +12,9 @@ record BaseChains(ProxySettings settings) {
     private static final String FROM_POD = "ip saddr @pods fib saddr . iif oif exists";
 
     /**
-     * The container engine does not restore its masquerade and host port rules after a firewall
-     * reload, so the table has its own. The engine's host port rules take precedence.
+     * The NAT chains for Services, host ports and masquerading. They duplicate the container
+     * engine's masquerade and host port rules, which it does not restore after a firewall reload.
+     * The engine's host port rules take precedence.
      *
      * <p>Arguments: the condition under which packets from other interfaces may use Services.
      */
@@ -98,7 +99,8 @@ record BaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Runs after DNAT, so the Pod CIDR also covers the engine's host ports.
+     * Drops external traffic to Pods and Services. It runs after DNAT, so it also covers host
+     * ports.
      *
      * <p>Arguments: {@link #FROM_POD} and the Service CIDRs.
      */
@@ -111,8 +113,8 @@ record BaseChains(ProxySettings settings) {
             """;
 
     /**
-     * The first rule undoes {@link ServiceChain#ALIASES} if the endpoint is the external address
-     * itself, in which case the kernel does no NAT.
+     * Marks UDP flows and rejects Service traffic that has no endpoint. The first rule undoes the
+     * {@link ServiceChain#ALIASES} rewrite if the kernel did no DNAT.
      */
     private static final String FILTER =
             """

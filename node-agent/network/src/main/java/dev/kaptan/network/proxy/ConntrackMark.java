@@ -7,9 +7,8 @@ package dev.kaptan.network.proxy;
 final class ConntrackMark {
 
     /**
-     * Marks flows to a local node port that no Service handled. While a client keeps sending, such
-     * a flow would bypass a Service created later. Flows to other Service addresses are rejected,
-     * which conntrack does not record.
+     * The pseudo endpoint that marks UDP flows to a node port without a Service. They are deleted
+     * when a Service gets the port, because they would bypass it.
      */
     static final String NO_ENDPOINT = "255.255.255.255";
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The desired nftables elements and their difference from the written table. Competing claims are
- * resolved by precedence, then age, then Service name. Not thread-safe.
+ * Tracks the desired nftables elements and their difference from the written table. Competing
+ * {@link RuleClaim}s are resolved by precedence, then age, then Service name. Not thread-safe.
  */
 final class DesiredRules {
 

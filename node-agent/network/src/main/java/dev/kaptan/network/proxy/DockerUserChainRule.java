@@ -46,7 +46,7 @@ public final class DockerUserChainRule {
     /** Removes the rule if it exists. */
     public void remove() throws InterruptedException {
         while (run("-D", rule)) {
-            // an interrupted start may have left several
+            // Repeat, because an interrupted start may have left duplicate rules.
         }
     }
 

@@ -57,8 +57,7 @@ final class HostListeningPorts {
             var own = addresses.call();
             var found = new HashSet<String>();
             for (var version : List.of("", "6")) {
-                // The kernel lists listening sockets first, so the possibly thousands of others are
-                // skipped.
+                // Read only the listening TCP sockets, which the kernel lists first.
                 add("tcp", read("tcp" + version, TCP_LISTENS, true), own, found);
                 add(
                         "udp",

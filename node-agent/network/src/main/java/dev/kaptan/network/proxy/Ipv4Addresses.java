@@ -16,7 +16,7 @@ public final class Ipv4Addresses {
     private static final Pattern ADDRESS = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
     private static final Pattern RANGE = Pattern.compile(ADDRESS.pattern() + "/(3[0-2]|[12]?\\d)");
 
-    /** The API server accepts leading zeros and ignores them. */
+    /** Matches an IPv4 CIDR with optional leading zeros, which the API server accepts. */
     private static final Pattern PADDED_RANGE =
             Pattern.compile("0*" + BYTE + "(\\.0*" + BYTE + "){3}/0*(3[0-2]|[12]?\\d)");
 

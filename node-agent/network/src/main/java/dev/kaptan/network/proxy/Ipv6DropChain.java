@@ -12,7 +12,9 @@ import java.nio.file.Path;
  */
 record Ipv6DropChain(String bridge) implements NftObject {
 
-    /** A kernel without IPv6 may reject the family {@code ip6}. */
+    /**
+     * Returns whether the kernel has IPv6. Without it, nftables may reject the {@code ip6} family.
+     */
     static boolean isNeeded() {
         return Files.exists(Path.of("/proc/sys/net/ipv6"));
     }

@@ -51,7 +51,8 @@ public final class LocalHostAccess implements HostAccess {
             try (var input = process.getOutputStream()) {
                 input.write(script.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                // nft exited before reading the whole script, and its output has the reason
+                // nft exited before reading the whole script. Its output, read below, has the
+                // reason.
             }
             var output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -64,7 +64,8 @@ public final class NetlinkConntrack implements Conntrack {
     }
 
     /**
-     * A header (16 bytes), the family (4, any), and one attribute (8), whose value is big-endian.
+     * Builds the message that deletes flows by mark: a netlink header (16 bytes), the address
+     * family (4) and the big-endian mark attribute (8).
      */
     static byte[] deleteMessage(int mark) {
         return ByteBuffer.allocate(28)

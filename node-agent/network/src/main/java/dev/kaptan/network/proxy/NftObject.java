@@ -13,13 +13,13 @@ public interface NftObject {
     String name();
 
     /**
-     * Returns the nft commands that create it.
+     * Returns the nft commands that create this object.
      *
      * @param table the table's family and name
      */
     String create(String table);
 
-    /** Returns the nft commands that delete it. */
+    /** Returns the nft commands that delete this object. */
     String remove(String table);
 
     /** Returns a rank greater than that of every object that its rules reference. */

@@ -22,8 +22,8 @@ final class NftScriptWriter {
     private static final int BATCH_SIZE = 2_000;
 
     /**
-     * A starting agent reads and rewrites all entries, which costs nft about 5 s of CPU and 100 MB.
-     * Clients beyond the limit get a random endpoint each time.
+     * The size limit of the affinity map, which takes about 5 s of CPU and 100 MB to rewrite at
+     * startup. Clients beyond the limit get a random endpoint each time.
      */
     private static final int MAX_AFFINITY_ENTRIES = 65_536;
 
@@ -40,8 +40,8 @@ final class NftScriptWriter {
             """;
 
     /**
-     * One map per protocol: nft 1.0.6 accepts the generic {@code th dport}, but reads it back from
-     * the kernel as conflicting with {@code ip daddr}.
+     * Declares the endpoint map of one protocol. A shared map would need {@code th dport}, which
+     * nft 1.0.6 cannot read back together with {@code ip daddr}.
      */
     private static final String ENDPOINTS =
             """

@@ -32,7 +32,10 @@ final class PodBridge {
                     "-j",
                     "ACCEPT");
 
-    /** The values that a time setting of 1 can be rounded to on a kernel with a low tick rate. */
+    /**
+     * The values that {@code proxy_delay} may show after it is set to 1, because the kernel rounds
+     * it to ticks.
+     */
     private static final Set<String> ROUNDED = Set.of("0", "1");
 
     private final Path interfaces;
@@ -93,8 +96,8 @@ final class PodBridge {
     }
 
     /**
-     * Earlier builds and CNI's portmap plugin enable {@code route_localnet}, which lets Pods send
-     * to 127.0.0.1 of the host whenever the table is missing.
+     * Disables IPv6 and {@code route_localnet} on the bridge. CNI's portmap plugin enables the
+     * latter, which can let Pods reach the host's 127.0.0.1.
      */
     private void isolate(String bridge) throws InterruptedException {
         set(
@@ -106,8 +109,8 @@ final class PodBridge {
     }
 
     /**
-     * Pods assume that all other Pods are on their bridge, so the host answers ARP for Pods on
-     * other hosts. It does so within 10 ms instead of the kernel's default of 800 ms.
+     * Enables proxy ARP, because Pods treat Pods on other hosts as on-link. Lowers the reply delay
+     * from 800 ms to 10 ms.
      */
     private void enableProxyArp(String bridge) throws InterruptedException {
         set(settings.resolve("ipv4/conf").resolve(bridge).resolve("proxy_arp"));
@@ -115,8 +118,8 @@ final class PodBridge {
     }
 
     /**
-     * Without br_netfilter, traffic between Pods on a bridge bypasses all rules. If modprobe is not
-     * permitted, an iptables match that needs the module loads it.
+     * Loads br_netfilter, without which Pod-to-Pod traffic bypasses all rules. If modprobe is not
+     * permitted, triggers the load with an iptables match.
      */
     private void loadBridgeNetfilter() throws InterruptedException {
         var directory = settings.resolve("bridge");

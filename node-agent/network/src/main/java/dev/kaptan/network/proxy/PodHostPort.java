@@ -19,7 +19,7 @@ public record PodHostPort(
         String podAddress,
         int podPort) {
 
-    /** Returns no claims for IPv6 addresses. */
+    /** Returns the nftables claims for this host port; none for IPv6 addresses. */
     List<RuleClaim> claims() {
         boolean everywhere = hostAddress == null || hostAddress.equals("0.0.0.0");
         if (!Ipv4Addresses.isAddress(podAddress)

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Keeps the kernel's nftables table in sync with the claims, using minimal transactions. Not
- * thread-safe.
+ * Keeps the kernel's nftables table in sync with the {@link RuleClaim}s, using minimal
+ * transactions. Not thread-safe.
  */
 final class RuleSyncer {
 
@@ -88,7 +88,9 @@ final class RuleSyncer {
         deleteStaleFlows(everything);
     }
 
-    /** A restarted agent reads these from its predecessor's table. */
+    /**
+     * Reads the session affinity entries from the existing table, so that they survive a rewrite.
+     */
     private List<NftElement> affinityEntries() throws InterruptedException {
         try {
             return SessionAffinityReader.read(host.runNft(table.listAffinityEntries()));

@@ -17,7 +17,7 @@ public final class ScriptConntrack implements Conntrack {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptConntrack.class);
 
-    /** Keeps the command line far below the length limit. */
+    /** The messages per script run, which keeps the command line far below the length limit. */
     private static final int BATCH_SIZE = 1_000;
 
     /**

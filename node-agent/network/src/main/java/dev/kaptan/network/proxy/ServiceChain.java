@@ -29,8 +29,8 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
          */
         PRESERVING,
         /**
-         * External clients under that policy: they get local endpoints, which see the client's
-         * address.
+         * External clients under {@code externalTrafficPolicy: Local}. They get local endpoints and
+         * keep their source address.
          */
         OUTSIDE
     }

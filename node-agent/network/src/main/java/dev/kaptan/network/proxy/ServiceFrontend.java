@@ -37,7 +37,7 @@ final class ServiceFrontend {
                 port.internalLocal() ? TrafficKind.CLUSTER_LOCAL : TrafficKind.CLUSTER);
     }
 
-    /** Adds the endpoints once for all external addresses of the port. */
+    /** Adds the endpoint entries that all external addresses of the port share. */
     private void shareEndpoints() {
         var anywhere = port.usable();
         if (anywhere.isEmpty()
@@ -99,7 +99,8 @@ final class ServiceFrontend {
     }
 
     /**
-     * Drops packets if a Local traffic policy leaves no endpoint, because other hosts may have one.
+     * Routes the frontend to its endpoint chain, or drops its packets if a Local traffic policy
+     * leaves no endpoint.
      */
     private void route(String map, TrafficKind kind, List<ProxyEndpoint> endpoints) {
         if (endpoints.isEmpty()) {

@@ -19,7 +19,7 @@ record ServiceLimits(int ports) {
      */
     static final int MAX_ADDRESSES = 20_000;
 
-    /** At least one, so that every port works. */
+    /** Returns the endpoint limit for each port, which is at least one. */
     int endpointsPerPort() {
         return Math.max(1, MAX_ENDPOINTS / Math.max(1, ports));
     }

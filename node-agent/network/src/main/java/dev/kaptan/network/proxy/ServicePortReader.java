@@ -133,7 +133,10 @@ final class ServicePortReader {
     private record ExternalFrontends(
             List<String> external, List<String> balancers, List<String> sourceRanges) {}
 
-    /** A load balancer IP is served with all of its source ranges or not at all. */
+    /**
+     * Returns the external addresses that fit the limits. Load balancer IPs come first, each with
+     * all its source ranges.
+     */
     private ExternalFrontends externalFrontends(
             Service service,
             HostProxyEndpoint server,

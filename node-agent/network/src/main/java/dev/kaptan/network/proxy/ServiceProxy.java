@@ -44,10 +44,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /**
-     * The poll interval for informers that start later, such as for the first policy. Existing
-     * rules stay in effect meanwhile.
-     */
+    /** The retry interval while the informers of the additional rule source are still syncing. */
     private static final Duration LATE_SYNC_POLL_INTERVAL = Duration.ofMillis(400);
 
     private static final Duration WRITE_WAIT_TIMEOUT = Duration.ofSeconds(10);
@@ -330,7 +327,7 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    /** An invalid Service gets no rules and does not affect the others. */
+    /** Returns a Service's claims, or logs the error and returns none if the Service is invalid. */
     private List<RuleClaim> claimsOrNone(ObjectKey service) {
         try {
             return claims(service);

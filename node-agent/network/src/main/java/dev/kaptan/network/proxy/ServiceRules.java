@@ -15,8 +15,8 @@ final class ServiceRules {
     }
 
     /**
-     * Reserves a Service's endpoints so that other Services cannot take them as external IPs. Hosts
-     * reach the API servers at these addresses.
+     * Claims a Service's endpoint addresses, such as those of the API servers, so that no other
+     * Service can use them as external IPs.
      */
     static List<RuleClaim> reserveEndpoints(List<ServicePortInfo> ports) {
         return ports.stream()

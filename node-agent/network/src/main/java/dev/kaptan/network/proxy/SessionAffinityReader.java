@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
  */
 final class SessionAffinityReader {
 
-    /** {@code 10.1.0.7 . tcp . 0x00010050 timeout 3h expires 2h59m58s900ms : a01:5}. */
+    /**
+     * Matches an entry like {@code 10.1.0.7 . tcp . 0x00010050 timeout 3h expires 2h59m58s900ms :
+     * a01:5}.
+     */
     private static final Pattern CLIENT =
             Pattern.compile(
                     "([0-9.]+ \\. \\w+ \\. 0x[0-9a-f]+ timeout \\w+ expires \\w+) : ([0-9a-z:]+)");
@@ -31,7 +34,10 @@ final class SessionAffinityReader {
                 .toList();
     }
 
-    /** nft omits a zero half of a priority when printing, but cannot parse that form. */
+    /**
+     * Restores the zero half of a priority, which nft omits in its output but requires in its
+     * input.
+     */
     private static String toParsablePriority(String priority) {
         return switch (priority) {
             case "none" -> SessionAffinityChain.priority(0);

@@ -27,7 +27,9 @@ public final class TableProbe implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    /** With a remote engine the table is in another kernel, and the probe never finds it. */
+    /**
+     * Limits consecutive loss reports, because the probe never finds the table of a remote engine.
+     */
     private static final int MAX_REPORTS_IN_A_ROW = 3;
 
     private final InetSocketAddress target;
@@ -58,7 +60,9 @@ public final class TableProbe implements AutoCloseable {
         return "ip daddr %s udp dport %d drop".formatted(address(table), PORT);
     }
 
-    /** The address differs between clusters on the same host. */
+    /**
+     * Derives the probe's loopback address from the table name, so that each cluster has its own.
+     */
     private static String address(String table) {
         return Ipv4Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
     }

@@ -25,7 +25,9 @@ final class ExistingPodRoutes {
         return Files.exists(ROUTES) ? parse(Files.readAllLines(ROUTES), podNetwork) : Set.of();
     }
 
-    /** Destinations and masks are hexadecimal (proc(5)). */
+    /**
+     * Parses the routes within the Pod network. Destinations and masks are hexadecimal (proc(5)).
+     */
     static Set<String> parse(List<String> table, String podNetwork) {
         return table.stream()
                 .skip(1)

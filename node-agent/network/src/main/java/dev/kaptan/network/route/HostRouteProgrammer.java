@@ -97,7 +97,7 @@ final class HostRouteProgrammer {
         return troubles;
     }
 
-    /** Returns false if the device cannot be created. */
+    /** Ensures that the VXLAN device is up and removes stale peers. Returns false on failure. */
     private boolean ensureTunnel(VxlanTunnel tunnel, Set<String> peers)
             throws IOException, InterruptedException {
         if (!tunnel.isConfigured()) {

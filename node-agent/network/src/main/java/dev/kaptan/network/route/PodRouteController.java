@@ -33,7 +33,7 @@ public final class PodRouteController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodRouteController.class);
     private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** Restarting a firewall or the network can remove routes and rules. */
+    /** The resync interval, which restores routes and rules after a firewall or network restart. */
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private enum SyncKey {

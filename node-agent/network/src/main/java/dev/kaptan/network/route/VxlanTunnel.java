@@ -46,12 +46,13 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
                 device(serviceTable),
                 Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) >>> 8,
                 hostAddress,
-                // Pods treat the last address of the cluster's Pod CIDR as broadcast.
+                // Use the range's last address as the source, unless it is the Pod network's
+                // broadcast address.
                 last.equals(Ipv4Addresses.last(podNetwork)) ? Ipv4Addresses.first(range) : last,
                 lowerMtu - OVERHEAD);
     }
 
-    /** Each cluster on a host has its own device, named after its Service table. */
+    /** Derives the device name from the Service table, so that each cluster has its own device. */
     static String device(String serviceTable) {
         return serviceTable.length() <= MAX_NAME_LENGTH
                 ? serviceTable
@@ -88,7 +89,10 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
                         .equals(List.of(source));
     }
 
-    /** Learning is disabled, because {@link #entries} configures the peers statically. */
+    /**
+     * Returns the command that creates the device, without learning because {@link #entries}
+     * configures the peers.
+     */
     List<String> create() {
         return command(
                 "ip link add %s address %s type vxlan id %d local %s dstport %d nolearning",

@@ -15,9 +15,7 @@ public final class LogFilters {
         private static final long serialVersionUID = 1L;
     }
 
-    /**
-     * Counts bytes, stops at a limit, and distinguishes the reader's failures from the engine's.
-     */
+    /** Stops the copy with {@link StopCopyException} at a byte limit or when the reader fails. */
     public static final class LimitingLogSink implements LogSink {
         private final LogSink sink;
         private final long limit;

@@ -31,7 +31,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         return of(Map.of(), line -> {}, List.of(command));
     }
 
-    /** A missing program exits with 127, as in a shell. */
+    /** Runs a command without input. A missing program exits with 127, as in a shell. */
     public static ProcessResult of(
             Map<String, String> environment, Consumer<String> onLine, List<String> command) {
         return of(environment, new byte[0], onLine, command);
@@ -82,7 +82,10 @@ public record ProcessResult(int exitCode, List<String> lines) {
         }
     }
 
-    /** A program that exits before reading all input reports the reason itself. */
+    /**
+     * Writes the input to the program. A write error is ignored, because the exit status reports
+     * the cause.
+     */
     private static void feed(Process process, byte[] input) {
         try (var stdin = process.getOutputStream()) {
             stdin.write(input);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The labels that identify a node's sandboxes and containers. Upstream's label names are the
- * kubelet's.
+ * The labels that identify a node's sandboxes and containers, with the kubelet's names where they
+ * exist.
  */
 public final class RuntimeLabels {
 
@@ -65,7 +65,7 @@ public final class RuntimeLabels {
         this.labels = labels;
     }
 
-    /** Returns the labels of a sandbox. The caller owns the map, as with the other overload. */
+    /** Returns the labels of a sandbox as a new, mutable map. */
     public static Map<String, String> of(String node, SandboxSpec spec) {
         var labels = identity(node, spec.pod(), spec.attempt(), spec.labels());
         labels.put(CONTAINER_NAME, "POD");

@@ -20,9 +20,7 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
 
     public static final long PENDING = Long.MAX_VALUE;
 
-    /**
-     * Skips the network address and the gateway; the broadcast address at the end is also reserved.
-     */
+    /** The offset of the first allocatable address, after the network address and the gateway. */
     private static final int FIRST = 2;
 
     public AddressPool {

@@ -38,13 +38,13 @@ final class Aarch64Assembler extends Assembler {
         }
     }
 
-    /** {@code movz}, {@code movk}: 16 bits each. */
+    /** Emits {@code movz} and {@code movk}, which load 16 bits each. */
     private Aarch64Assembler loadImmediate(int register, int value) {
         return instruction(0xd2800000 | (value & 0xffff) << 5 | register)
                 .instruction(0xf2a00000 | (value >>> 16) << 5 | register);
     }
 
-    /** {@code orr to, xzr, from}. */
+    /** Emits {@code orr to, xzr, from}. */
     private Assembler move(int to, int from) {
         return instruction(0xaa0003e0 | from << 16 | to);
     }
@@ -59,19 +59,19 @@ final class Aarch64Assembler extends Assembler {
         return instruction(0x14000000 | distance(label) & 0x3ffffff);
     }
 
-    /** {@code tbnz x0, #63}. */
+    /** Emits {@code tbnz x0, #63}. */
     @Override
     Assembler jumpIfNegative(String label) {
         return instruction(0xb7f80000 | (distance(label) & 0x3fff) << 5);
     }
 
-    /** {@code cbz x0}. */
+    /** Emits {@code cbz x0}. */
     @Override
     Assembler jumpIfZero(String label) {
         return instruction(0xb4000000 | (distance(label) & 0x7ffff) << 5);
     }
 
-    /** {@code ldrb}, {@code cmp}, {@code b.eq}. */
+    /** Emits {@code ldrb}, {@code cmp} and {@code b.eq}. */
     @Override
     Assembler jumpIfByte(String at, int value, String label) {
         loadImmediate(ADDRESS, address(at))
@@ -84,7 +84,7 @@ final class Aarch64Assembler extends Assembler {
         return instruction(0x7100001f | value << 10 | BYTE << 5);
     }
 
-    /** {@code strb w10, [x9, variable]}. */
+    /** Emits {@code strb w10, [x9, offset]}. */
     @Override
     Assembler storeByte(String at, SavedRegister offset, int value) {
         return loadImmediate(ADDRESS, address(at))
@@ -92,27 +92,27 @@ final class Aarch64Assembler extends Assembler {
                 .instruction(0x38206800 | register(offset) << 16 | ADDRESS << 5 | BYTE);
     }
 
-    /** {@code str variable, [x9]}. */
+    /** Emits {@code str register, [x9]}. */
     @Override
     Assembler store(String at, SavedRegister savedRegister) {
         return loadImmediate(ADDRESS, address(at))
                 .instruction(0xf9000000 | ADDRESS << 5 | register(savedRegister));
     }
 
-    /** {@code add variable, variable, #1}. */
+    /** Emits {@code add register, register, #1}. */
     @Override
     Assembler increment(SavedRegister savedRegister) {
         return instruction(0x91000400 | register(savedRegister) << 5 | register(savedRegister));
     }
 
-    /** {@code sub from, from, amount}. */
+    /** Emits {@code sub from, from, amount}. */
     @Override
     Assembler subtract(SavedRegister from, SavedRegister amount) {
         int register = register(from);
         return instruction(0xcb000000 | register(amount) << 16 | register << 5 | register);
     }
 
-    /** {@code ldrh into, [x9]}. */
+    /** Emits {@code ldrh into, [x9]}. */
     @Override
     Assembler loadShort(SavedRegister into, String at) {
         return loadImmediate(ADDRESS, address(at))
@@ -124,7 +124,7 @@ final class Aarch64Assembler extends Assembler {
         return move(0, register(savedRegister));
     }
 
-    /** {@code ldrb w10, [x9, count]}, {@code cmp}, {@code b.eq}, {@code add}, {@code b}. */
+    /** Emits a loop of {@code ldrb}, {@code cmp}, {@code b.eq}, {@code add} and {@code b}. */
     @Override
     Assembler countUntil(String at, int value, SavedRegister count) {
         loadImmediate(register(count), 0)

@@ -15,7 +15,7 @@ import dev.kaptan.runtime.builtin.Operand.SavedRegister;
  */
 final class HelloProgram {
 
-    /** Space for a request and one more byte. */
+    /** The size of the request buffer: 4096 bytes plus a terminator. */
     static final int RESERVED = 4097;
 
     private static final String HEAD =
@@ -73,7 +73,7 @@ final class HelloProgram {
                 value(SignalActions.MASK_SIZE));
     }
 
-    /** {@code clone} with SIGCHLD and nothing shared is {@code fork}. */
+    /** Emits the accept loop, which forks for each connection ({@code clone} with only SIGCHLD). */
     private static void accept(Assembler program) {
         program.label("next")
                 .call(SystemCall.ACCEPT, variable(LISTENER), value(0), value(0))
@@ -91,7 +91,9 @@ final class HelloProgram {
                 .jump("next");
     }
 
-    /** Drains the client's remaining data, or the kernel would reset the connection. */
+    /**
+     * Emits code that logs the request, responds, and drains the input to avoid a connection reset.
+     */
     private static void respond(Assembler program) {
         program.label("answer")
                 .call(SystemCall.SETITIMER, value(0), address("ten seconds"), value(0));

@@ -11,7 +11,7 @@ import static dev.kaptan.runtime.builtin.SignalActions.MASK_SIZE;
  */
 final class PauseProgram {
 
-    /** Bit n - 1 for signal n. */
+    /** The signal mask for SIGINT and SIGTERM; signal n is bit n - 1. */
     private static final long TERMINATION_SIGNALS =
             1L << SignalActions.SIGINT - 1 | 1L << SignalActions.SIGTERM - 1;
 

@@ -53,7 +53,7 @@ final class RelayProgram {
                 .call(SystemCall.CONNECT, variable(CONNECTION), address("localhost 6"), value(28))
                 .jumpIfNegative("refused")
                 .label("connected")
-                // TCP_NODELAY: the sender decides how data is batched.
+                // Set TCP_NODELAY, so that relayed data is not delayed.
                 .call(
                         SystemCall.SETSOCKOPT,
                         variable(CONNECTION),
@@ -95,7 +95,10 @@ final class RelayProgram {
                 .call(SystemCall.EXIT_GROUP, value(1));
     }
 
-    /** Closes the output in this process, so that it ends with the parent. */
+    /**
+     * Emits the child's loop that copies input frames to the server. The child closes its outputs,
+     * so that they end when the parent exits.
+     */
     private static void copyRequests(Assembler program) {
         program.label("requests")
                 .call(SystemCall.CLOSE, value(1))

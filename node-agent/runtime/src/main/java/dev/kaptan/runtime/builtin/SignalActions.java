@@ -15,7 +15,10 @@ final class SignalActions {
 
     private SignalActions() {}
 
-    /** {@code struct sigaction}: handler, flags, restorer, mask. The kernel reaps children. */
+    /**
+     * Emits a {@code struct sigaction} that ignores the signal. For SIGCHLD, the kernel then reaps
+     * children.
+     */
     static Assembler ignored(Assembler program) {
         return program.data(SIG_IGN, 0L, 0L, 0L);
     }

@@ -19,7 +19,7 @@ final class X8664Assembler extends Assembler {
         super(base, known);
     }
 
-    /** rbx, r13, r14: each can be a base register without additional encoding bytes. */
+    /** Maps variables to rbx, r13 and r14, which need no extra encoding bytes as base registers. */
     private static int register(SavedRegister savedRegister) {
         return switch (savedRegister) {
             case A -> 3;
@@ -46,12 +46,12 @@ final class X8664Assembler extends Assembler {
         }
     }
 
-    /** {@code mov r32, imm32}, which clears the upper half. */
+    /** Emits {@code mov r32, imm32}, which clears the upper half. */
     private void loadImmediate(int register, int value) {
         bytes(0x40 | register >> 3, 0xb8 | register & 7).littleEndian(value, 4);
     }
 
-    /** {@code mov r64, r64}. */
+    /** Emits {@code mov r64, r64}. */
     private Assembler move(int to, int from) {
         return bytes(0x48 | from >> 3 << 2 | to >> 3, 0x89, 0xc0 | (from & 7) << 3 | to & 7);
     }
@@ -76,14 +76,14 @@ final class X8664Assembler extends Assembler {
         return bytes(0x48, 0x85, 0xc0, 0x0f, 0x84).relative(label);
     }
 
-    /** {@code cmp byte [address], imm8}, {@code je}. */
+    /** Emits {@code cmp byte [address], imm8} and {@code je}. */
     @Override
     Assembler jumpIfByte(String at, int value, String label) {
         bytes(0x80, 0x3c, 0x25).littleEndian(address(at), 4);
         return bytes(value, 0x0f, 0x84).relative(label);
     }
 
-    /** {@code mov byte [register + address], imm8}. */
+    /** Emits {@code mov byte [register + address], imm8}. */
     @Override
     Assembler storeByte(String at, SavedRegister offset, int value) {
         int register = register(offset);
@@ -91,7 +91,7 @@ final class X8664Assembler extends Assembler {
         return bytes(value);
     }
 
-    /** {@code mov [address], r64}. */
+    /** Emits {@code mov [address], r64}. */
     @Override
     Assembler store(String at, SavedRegister savedRegister) {
         int register = register(savedRegister);
@@ -106,7 +106,7 @@ final class X8664Assembler extends Assembler {
         return bytes(0x48 | register >> 3, 0xff, 0xc0 | register & 7);
     }
 
-    /** {@code sub r64, r64}. */
+    /** Emits {@code sub r64, r64}. */
     @Override
     Assembler subtract(SavedRegister from, SavedRegister amount) {
         int to = register(from);
@@ -114,7 +114,7 @@ final class X8664Assembler extends Assembler {
         return bytes(0x48 | by >> 3 << 2 | to >> 3, 0x29, 0xc0 | (by & 7) << 3 | to & 7);
     }
 
-    /** {@code movzx r32, word [address]}. */
+    /** Emits {@code movzx r32, word [address]}. */
     @Override
     Assembler loadShort(SavedRegister into, String at) {
         int register = register(into);
@@ -128,7 +128,10 @@ final class X8664Assembler extends Assembler {
         return move(RAX, register(savedRegister));
     }
 
-    /** {@code cmp byte [register + address], imm8}, {@code je}, {@code inc}, {@code jmp}. */
+    /**
+     * Emits a loop of {@code cmp byte [register + address], imm8}, {@code je}, {@code inc} and
+     * {@code jmp}.
+     */
     @Override
     Assembler countUntil(String at, int value, SavedRegister count) {
         int register = register(count);

@@ -30,12 +30,11 @@ final class ContainerdLayerReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Real manifests are a tenth of this size; the parsed tree takes up to thirty times as much
-     * memory.
+     * The manifest size limit, which bounds memory use: parsing takes up to thirty times as much.
      */
     private static final int MAX_MANIFEST_BYTES = 1 << 20;
 
-    /** An index may contain other indexes, but no image needs many levels. */
+    /** The nesting limit for image indexes that contain other indexes. */
     private static final int MAX_INDEX_DEPTH = 3;
 
     private final CriClient criClient;
@@ -100,7 +99,7 @@ final class ContainerdLayerReader {
         return null;
     }
 
-    /** Cancels the transfer if the reader stops early. */
+    /** Streams a blob to the reader, and cancels the transfer if the reader stops early. */
     private void read(String digest, LayerReader reader) throws IOException {
         try (var transfer = Context.current().withCancellation()) {
             Context before = transfer.attach();

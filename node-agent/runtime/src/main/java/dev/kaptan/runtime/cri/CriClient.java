@@ -159,7 +159,7 @@ final class CriClient implements AutoCloseable {
                 .read(ReadContentRequest.newBuilder().setDigest(digest).build());
     }
 
-    /** CRI images are in their own containerd namespace. */
+    /** Returns a channel for {@code k8s.io}, the containerd namespace of CRI images. */
     private Channel inCriNamespace() {
         var headers = new Metadata();
         headers.put(
@@ -204,7 +204,7 @@ final class CriClient implements AutoCloseable {
                                     .formatted(socket, words),
                             e);
             case UNAVAILABLE, DEADLINE_EXCEEDED -> {
-                // so that the next call immediately finds out whether it is back
+                // Reset the backoff, so that the next call reconnects immediately.
                 channel.resetConnectBackoff();
                 yield ContainerRuntimeException.of(
                         Kind.ENGINE_UNAVAILABLE,

@@ -144,9 +144,8 @@ final class CriContainers {
         try {
             return send(request);
         } catch (ContainerRuntimeException e) {
-            if (e.kind()
-                    == Kind.NOT_FOUND) { // the sandbox existed a moment ago, so the image is what
-                // is missing
+            // The sandbox existed a moment ago, so the image is missing.
+            if (e.kind() == Kind.NOT_FOUND) {
                 throw ContainerRuntimeException.of(
                         Kind.IMAGE_NOT_FOUND, String.valueOf(e.getMessage()), e);
             }
@@ -217,7 +216,7 @@ final class CriContainers {
                 Kind.START, "this host does not allow privileged containers: " + message, e);
     }
 
-    /** The engine accepts whole seconds, so fractions are rounded up. */
+    /** Stops a container. The grace period is rounded up to whole seconds. */
     void stop(String id, Duration grace) {
         var request =
                 StopContainerRequest.newBuilder()

@@ -62,7 +62,10 @@ final class CriEventWatcher implements Subscription, Runnable {
         }
     }
 
-    /** Events may have been missed while disconnected, hence the empty hints. */
+    /**
+     * Follows the first event stream that the engine supports. If there is none, sends an empty
+     * hint to force a relist.
+     */
     private void follow() {
         criClient.ping();
         boolean served =

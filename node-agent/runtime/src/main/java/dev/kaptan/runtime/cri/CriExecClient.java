@@ -33,7 +33,10 @@ final class CriExecClient {
         this.streams = streams;
     }
 
-    /** The engine accepts a timeout in whole seconds and kills the command when it expires. */
+    /**
+     * Runs a command with ExecSync. The engine kills it after the timeout, rounded up to whole
+     * seconds.
+     */
     ExecResult run(String containerId, List<String> command, Duration timeout) {
         var request =
                 ExecSyncRequest.newBuilder()
@@ -73,7 +76,7 @@ final class CriExecClient {
                 : timeout.toMillis() + "ms";
     }
 
-    /** A program that cannot be started yields an exit code, as in a shell. */
+    /** Converts a failure to start the program to a shell exit code, and rethrows other errors. */
     private static ExecResult startFailureResult(ContainerRuntimeException e) {
         String message = String.valueOf(e.getMessage());
         Integer exitCode = e.kind() == Kind.EXEC ? ExecStartErrors.exitCode(message) : null;

@@ -43,7 +43,7 @@ final class CriImages {
         this.criClient = criClient;
     }
 
-    /** Some engines omit the algorithm. */
+    /** Adds the {@code sha256:} prefix, which some engines omit. */
     static String id(String reference) {
         return reference.matches("[0-9a-f]{64}") ? "sha256:" + reference : reference;
     }

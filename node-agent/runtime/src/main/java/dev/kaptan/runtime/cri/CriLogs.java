@@ -53,7 +53,10 @@ final class CriLogs implements AutoCloseable {
         }
     }
 
-    /** A briefly unavailable engine does not end the logs of its containers. */
+    /**
+     * Returns whether the container may still write its log. Assumes so while the engine is
+     * unavailable.
+     */
     private boolean mayStillWrite(String containerId) {
         try {
             Container container = containers.find(containerId);

@@ -26,7 +26,9 @@ import java.util.List;
 /** Manages the sandboxes of this node over the CRI. */
 final class CriSandboxes {
 
-    /** The engine needs a moment to notice a changed network configuration. */
+    /**
+     * The attempts to start a sandbox while the engine has not loaded a changed CNI configuration.
+     */
     private static final int ATTEMPTS = 20;
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -116,7 +118,10 @@ final class CriSandboxes {
         }
     }
 
-    /** Returns null if the engine has not loaded the network configuration yet. */
+    /**
+     * Starts a sandbox. Returns null for a retry if the engine has not loaded the CNI configuration
+     * yet.
+     */
     private @Nullable String startOnNetwork(SandboxSpec spec, boolean last) {
         try {
             String id = start(spec);
@@ -170,7 +175,9 @@ final class CriSandboxes {
         }
     }
 
-    /** A failed sandbox keeps its name, so a retry with the same attempt number would fail too. */
+    /**
+     * Removes failed sandboxes with this attempt number, whose name would conflict with a retry.
+     */
     private void removeLeftovers(SandboxSpec spec) {
         try {
             ofNode().stream()

@@ -62,7 +62,7 @@ final class CriStatsProvider {
                         + new File(found.getLogPath()).length();
     }
 
-    /** The engine updates this count every few seconds. */
+    /** Returns the inodes used by the writable layer, which the engine counts every few seconds. */
     @Nullable Long files(String containerId) {
         var request = ContainerStatsRequest.newBuilder().setContainerId(containerId).build();
         var response =

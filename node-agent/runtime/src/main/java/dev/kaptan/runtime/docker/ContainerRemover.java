@@ -16,7 +16,7 @@ final class ContainerRemover {
         this.engine = engine;
     }
 
-    /** The engine accepts whole seconds, so fractions are rounded up. */
+    /** Stops a container. The grace period is rounded up to whole seconds. */
     void stop(String id, Duration grace) {
         long seconds = grace.plusNanos(999_999_999).toSeconds();
         EngineResponse engineResponse =

@@ -21,8 +21,8 @@ import java.util.Map;
 final class DeduplicatingLogSink implements LogSink {
 
     /**
-     * The two streams are written concurrently, so one may lag this far behind the other in the
-     * file.
+     * How far stdout and stderr, which are written concurrently, may lag behind each other in the
+     * log.
      */
     private static final Duration MAX_STREAM_SKEW = Duration.ofSeconds(1);
 

@@ -44,8 +44,8 @@ final class DockerAttachClient {
     }
 
     /**
-     * The engine accepts attaching to an exited container and then waits for its next start. If the
-     * container is running after the connection is made, its exit closes the connection.
+     * Returns whether the container is running. Checked after attaching, because the engine accepts
+     * an attach to an exited container and waits for its next start.
      */
     private boolean isRunning(String containerId) {
         return Boolean.TRUE.equals(
@@ -73,7 +73,7 @@ final class DockerAttachClient {
                                 .exec());
     }
 
-    /** The engine responds immediately and sends the body once the container has exited. */
+    /** Waits for the container to exit and returns its exit code. */
     private int exitCode(String containerId) throws InterruptedException {
         try (EngineStream wait =
                 DockerExceptionTranslator.translated(

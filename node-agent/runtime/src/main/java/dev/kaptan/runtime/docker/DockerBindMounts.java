@@ -15,7 +15,7 @@ final class DockerBindMounts {
 
     private DockerBindMounts() {}
 
-    /** Unlike the legacy bind notation, this fails if the host path is missing. */
+    /** Creates a bind mount that, unlike a legacy bind, fails if the host path is missing. */
     static com.github.dockerjava.api.model.Mount of(Mount mount) {
         return new com.github.dockerjava.api.model.Mount()
                 .withType(MountType.BIND)
@@ -26,8 +26,8 @@ final class DockerBindMounts {
     }
 
     /**
-     * If omitted, propagation is private, and the engine also allows directories that contain its
-     * own files.
+     * Returns the bind options, or null for the default. With explicit private propagation, the
+     * engine rejects directories that contain its own files.
      */
     private static @Nullable BindOptions options(Mount mount) {
         return switch (mount.propagation()) {

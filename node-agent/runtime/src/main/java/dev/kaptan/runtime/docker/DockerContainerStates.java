@@ -43,12 +43,18 @@ final class DockerContainerStates {
                 earlier(started, finished), finished, exitCode(state), cause, error(state));
     }
 
-    /** For a very short-lived container, the engine may record the exit before the start. */
+    /**
+     * Caps the start time at the exit time, which the engine may record first for a short-lived
+     * container.
+     */
     private static Instant earlier(Instant started, Instant finished) {
         return started.isBefore(finished) ? started : finished;
     }
 
-    /** The engine leaves such a container without timestamps, in its previous state. */
+    /**
+     * Returns the state of a container that failed to start. Uses its creation time, because the
+     * engine records no start or exit.
+     */
     private static ContainerState startFailed(InspectContainerResponse container) {
         var state = container.getState();
         Instant created = created(container);
@@ -74,7 +80,7 @@ final class DockerContainerStates {
         return Instant.parse(container.getCreated());
     }
 
-    /** The engine writes the year 1 for "never". */
+    /** Parses a timestamp. Returns null for Go's zero time, which means unset. */
     private static @Nullable Instant instant(@Nullable String text) {
         return text == null || text.isEmpty() || text.startsWith("0001-")
                 ? null

@@ -91,7 +91,7 @@ final class DockerEventWatcher implements Subscription, Runnable {
         }
     }
 
-    /** Events may have been missed while disconnected, hence the empty hint. */
+    /** Opens the event stream, then sends an empty hint to force a relist for any missed events. */
     private void connect() {
         open.set(engine.http().stream("GET", target));
         if (closed) {

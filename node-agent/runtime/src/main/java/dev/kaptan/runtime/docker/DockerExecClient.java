@@ -138,7 +138,7 @@ final class DockerExecClient {
                 () -> engine.commands().resizeExecCmd(exec).withSize(height, width).exec());
     }
 
-    /** The streams end a moment before the engine knows the exit code. */
+    /** Polls for the exit code, which the engine records shortly after the streams end. */
     private int exitCode(String exec) throws InterruptedException {
         for (Duration pause = Duration.ofMillis(5);
                 ;

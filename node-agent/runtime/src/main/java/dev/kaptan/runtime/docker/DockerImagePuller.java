@@ -68,7 +68,7 @@ final class DockerImagePuller {
         }
     }
 
-    /** Engine API, section "Authentication": base64url of a JSON object. */
+    /** Returns the registry authentication header, a base64url-encoded JSON object. */
     private Map<String, String> authorization(@Nullable RegistryCredentials credentials) {
         if (credentials == null) {
             return Map.of();

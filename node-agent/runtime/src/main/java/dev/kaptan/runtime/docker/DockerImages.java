@@ -126,7 +126,9 @@ final class DockerImages {
                                 .collect(Collectors.toSet()));
     }
 
-    /** The engine may run on another host or in a virtual machine. */
+    /**
+     * Returns Docker's data directory, or null if it is on another host or in a virtual machine.
+     */
     @Nullable Path directory() {
         var named =
                 DockerExceptionTranslator.translated(

@@ -14,7 +14,7 @@ import java.time.Instant;
 record DockerLogQuery(
         boolean follow, boolean timestamps, @Nullable Instant since, @Nullable Long tail) {
 
-    /** No log has more lines. */
+    /** A larger {@code tailLines} value selects the whole log. */
     private static final long MAX_LINES = 1L << 30;
 
     static DockerLogQuery of(LogOptions options) {

@@ -62,8 +62,8 @@ final class DockerLogs {
     }
 
     /**
-     * Engines before 23.0 end a followed log when the container exits, even if the reader has not
-     * reached the end, so the rest is read afterwards.
+     * Follows a log, then reads its remainder, because engines before 23.0 end the stream as soon
+     * as the container exits.
      */
     private void follow(String id, boolean tty, DockerLogQuery query, LogSink sink)
             throws IOException {
@@ -73,7 +73,9 @@ final class DockerLogs {
         copy(id, tty, rest.from(once.resumeFrom(query.since())), once);
     }
 
-    /** Omits what is written between the two reads, unless it exceeds the margin. */
+    /**
+     * Copies the last lines of a log: one read finds where they start, and a second copies them.
+     */
     private void tail(String id, boolean tty, DockerLogQuery query, LogSink sink)
             throws IOException {
         long lines = Objects.requireNonNull(query.tail());

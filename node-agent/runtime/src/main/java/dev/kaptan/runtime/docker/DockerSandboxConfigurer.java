@@ -108,7 +108,8 @@ final class DockerSandboxConfigurer {
     }
 
     /**
-     * Without an address, Docker also listens on IPv6, where the node's IPv4 rules do not apply.
+     * Binds to 0.0.0.0 by default. Docker would otherwise also listen on IPv6, bypassing the node's
+     * IPv4 rules.
      */
     private static PortBinding binding(PortMapping mapping) {
         var address = mapping.hostIp() == null ? "0.0.0.0" : mapping.hostIp();

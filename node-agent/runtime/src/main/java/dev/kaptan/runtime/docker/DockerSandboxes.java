@@ -26,10 +26,7 @@ import java.util.stream.Stream;
 /** Runs sandboxes as containers of the pause program. */
 final class DockerSandboxes {
 
-    /**
-     * Another container may take an address once by chance; repeated conflicts indicate a real
-     * problem.
-     */
+    /** The attempts to start a sandbox when other containers take its address. */
     private static final int ATTEMPTS = 5;
 
     private final DockerEngineClient engine;
@@ -128,10 +125,7 @@ final class DockerSandboxes {
         }
     }
 
-    /**
-     * Another container took the address between listing and starting; the next attempt lists
-     * again.
-     */
+    /** Returns whether the start failed because another container took the address. */
     private static boolean isAddressTaken(ContainerRuntimeException failure) {
         return String.valueOf(failure.getMessage()).contains("Address already in use");
     }
@@ -184,8 +178,8 @@ final class DockerSandboxes {
     }
 
     /**
-     * The pause program exits immediately; one second allows for a loaded host. A stopped sandbox's
-     * address may already be reused, so it is not released here but found to be free later.
+     * Stops a running sandbox and releases its address. Ignores a stopped sandbox, whose address
+     * may already be reused.
      */
     void stop(String id) {
         InspectContainerResponse found = ContainerInspector.find(engine, id);

@@ -84,7 +84,10 @@ final class DockerStatsProvider {
                 : null;
     }
 
-    /** Docker takes a second for this, so the call must not hold a concurrency permit. */
+    /**
+     * Reads the usage from the engine API. The call takes a second, so it holds no concurrency
+     * permit.
+     */
     private @Nullable ContainerUsage queryEngine(String containerId) {
         EngineResponse engineResponse =
                 engine.http()

@@ -53,8 +53,8 @@ final class DockerStreamSession implements StreamSession {
     }
 
     /**
-     * The engine closes a connection when the command's outputs end, or without any only when the
-     * input ends, so one output is always attached.
+     * Returns whether to attach stdout. One output is always attached, or the engine would keep the
+     * connection open until the input ends.
      */
     static boolean attachesStdout(StreamOptions options) {
         return options.stdout() || !options.stderr();
@@ -94,7 +94,7 @@ final class DockerStreamSession implements StreamSession {
         return stderr.input();
     }
 
-    /** The engine passes the half-close of the connection on to the command. */
+    /** Half-closes the connection, which the engine passes on to the command as end-of-file. */
     @Override
     public void closeStdin() {
         try {

@@ -20,7 +20,7 @@ final class ExecProcessKiller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExecProcessKiller.class);
 
-    /** On a loaded host, a command may start only after its timeout. */
+    /** The limit on polls for the command's process, which may start late on a loaded host. */
     private static final int MAX_POLLS = 100;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -59,7 +59,10 @@ final class ExecProcessKiller {
         return state.getExitCodeLong() == null && (pid == null || pid == 0);
     }
 
-    /** Host PIDs are meaningless if the agent has its own PID namespace. */
+    /**
+     * Returns whether the process is in the container. A host PID may name another process in the
+     * agent's PID namespace.
+     */
     private static boolean belongsTo(long pid, String containerId) {
         try {
             return Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(containerId);

@@ -65,7 +65,7 @@ final class FeatureProbeRunner {
         }
     }
 
-    /** A crash during a probe leaves its container behind. */
+    /** Removes probe containers that a crash left behind. */
     private void removeLeftovers(Map<String, String> labels) {
         engine.commands()
                 .listContainersCmd()

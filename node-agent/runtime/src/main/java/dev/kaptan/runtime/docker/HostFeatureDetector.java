@@ -39,7 +39,7 @@ final class HostFeatureDetector implements AutoCloseable {
                                 "privileged", HostConfig.newHostConfig().withPrivileged(true)));
     }
 
-    /** Detects the feature that every sandbox needs, once, without blocking the caller. */
+    /** Probes once, in the background, for negative OOM scores, which every sandbox uses. */
     void detectInBackground() {
         Thread thread = Thread.ofVirtual().name("engine-abilities").unstarted(this::detectQuietly);
         if (background.compareAndSet(null, thread)) {
@@ -93,9 +93,7 @@ final class HostFeatureDetector implements AutoCloseable {
         return outcome.rejection() == null ? requested : 0;
     }
 
-    /**
-     * Running such a container without its privileges would only fail later, with obscure errors.
-     */
+    /** Throws if the host does not allow privileged containers. */
     void requirePrivileged() {
         String rejection = privileged.outcome().rejection();
         if (rejection != null) {

@@ -65,7 +65,10 @@ final class RelayPortConnection implements PortConnection {
         }
     }
 
-    /** The messages match those of upstream's runtimes. */
+    /**
+     * Maps the relay's exit code to the error message of upstream's runtimes, or to null on
+     * success.
+     */
     @Override
     public @Nullable String failure() throws InterruptedException {
         int exitCode = relay.awaitExit();

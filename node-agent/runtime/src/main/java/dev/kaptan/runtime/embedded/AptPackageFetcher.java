@@ -96,8 +96,8 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Returns the archive file names. The host's package lists may be missing, or name files that
-     * the mirror no longer has.
+     * Downloads the packages and returns the archive file names. Retries with fresh package lists
+     * if the host's are missing or stale.
      */
     private List<String> fetch(PackageSet packages) throws IOException {
         var result = download(packages);
@@ -115,7 +115,10 @@ final class AptPackageFetcher {
         return requiredArchives(packages);
     }
 
-    /** apt skips an installed package that its lists do not have, and still succeeds. */
+    /**
+     * Returns whether every package has an archive. apt silently skips an installed package that
+     * its lists lack.
+     */
     private static boolean isComplete(PackageSet packages, List<String> archives) {
         return packages.names().stream()
                 .allMatch(name -> archives.stream().anyMatch(file -> file.startsWith(name + "_")));
@@ -203,8 +206,7 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Nothing is installed, so apt's locks, which an upgrade of the system may hold, are not
-     * needed.
+     * Runs an apt command without apt's locks, which are not needed because nothing is installed.
      */
     private ProcessResult apt(
             String program, List<String> options, List<String> arguments, Consumer<String> onLine) {

@@ -40,8 +40,8 @@ final class ContainerdLogRotator {
     }
 
     /**
-     * Earlier builds did not open the log for appending. Their containerd continues at its old
-     * offset after a truncation, after a hole that takes no space.
+     * Returns the length of the sparse hole at the start of a truncated log. It occurs if
+     * containerd was started by an earlier Kaptan version, without append mode.
      */
     private long holeLength() throws IOException {
         try (var log = FileChannel.open(file)) {

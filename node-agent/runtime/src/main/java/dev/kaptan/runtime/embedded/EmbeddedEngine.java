@@ -33,7 +33,7 @@ public final class EmbeddedEngine {
     private final ContainerdLogRotator log;
 
     /**
-     * Has no side effects.
+     * Creates the engine without starting it or writing files.
      *
      * @throws ContainerRuntimeException if the directory's path is too long for a socket
      */

@@ -92,7 +92,10 @@ record EngineBinaries(
                 new EngineBinaries(containerd, ctr, runc, iptables, directoryOf(bridge), found));
     }
 
-    /** The host may have other programs named {@code bridge}. */
+    /**
+     * Returns whether the directory has all required CNI plugins, and not just a program named
+     * {@code bridge}.
+     */
     private static boolean hasPlugins(Path dir) {
         return Stream.of("bridge", "host-local", "portmap", "loopback")
                 .allMatch(plugin -> Files.isExecutable(dir.resolve(plugin)));

@@ -51,10 +51,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         FileTrees.delete(files.directory());
     }
 
-    /**
-     * A shim stops its container's processes only on request, so they are killed as its
-     * descendants.
-     */
+    /** Kills each shim together with its descendants, because containers outlive a killed shim. */
     private void killContainers() {
         for (var shim :
                 ContainerdProcess.processesWithOption("-address", files.socket().toString())) {
@@ -65,7 +62,8 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     }
 
     /**
-     * Shim sockets are in a fixed location; each shim records its address next to its container.
+     * Deletes this engine's shim sockets, which are outside its directory, using each task's {@code
+     * address} file.
      */
     private void removeShimSockets() throws IOException {
         var tasks = files.state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
@@ -96,7 +94,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         removeCniCache(sandboxes);
     }
 
-    /** CNI caches the result of each ADD under the sandbox ID. */
+    /** Deletes the cached CNI results of these sandboxes. */
     private static void removeCniCache(List<String> sandboxes) throws IOException {
         for (var dir : List.of("results", "cache")) {
             for (var note : children(CNI_STATE.resolve(dir))) {
@@ -109,7 +107,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         removeIfEmpty(CNI_STATE);
     }
 
-    /** In cgroup v1 each controller has its own hierarchy. A cgroup that is in use is kept. */
+    /** Removes the engine's unused cgroups from every cgroup hierarchy. */
     private void removeCgroups() throws IOException {
         var trees = Stream.concat(Stream.of(CGROUPS), children(CGROUPS).stream()).toList();
         for (var tree : trees) {
@@ -130,7 +128,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         try {
             Files.deleteIfExists(dir);
         } catch (DirectoryNotEmptyException e) {
-            // Another engine on this host uses it.
+            // Keep the directory: another engine on this host uses it.
         }
     }
 

@@ -24,7 +24,7 @@ public final class EngineUpdater {
 
     private static final Path HOST_LISTS = Path.of("/var/lib/apt/lists");
 
-    /** Longer than a running cluster takes to notice that its containerd has exited. */
+    /** How long to wait for a running cluster to restart containerd itself. */
     private static final Duration SUPERVISOR_GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -35,8 +35,6 @@ public final class EngineUpdater {
     private final List<String> aptSettings;
 
     /**
-     * Has no side effects.
-     *
      * @param directory the engine directory of a cluster, which need not exist
      */
     public EngineUpdater(Path directory) {
@@ -197,7 +195,10 @@ public final class EngineUpdater {
                 });
     }
 
-    /** A running cluster restarts containerd itself, which keeps it in the cluster's cgroup. */
+    /**
+     * Restarts containerd. Lets a running cluster start it first, so that it stays in the cluster's
+     * cgroup.
+     */
     private void restart(Consumer<String> progress) throws IOException, InterruptedException {
         var process = new ContainerdProcess(new EngineDirectoryLayout(directory));
         var running = process.find();

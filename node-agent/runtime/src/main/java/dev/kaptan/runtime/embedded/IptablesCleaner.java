@@ -15,7 +15,7 @@ record IptablesCleaner(Path iptables) {
     /** A token of {@code iptables -S} output, which quotes tokens that contain spaces. */
     private static final Pattern TOKEN = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S+)");
 
-    /** The chains of CNI's portmap plugin, and the chain that jumps to them. */
+    /** The portmap plugin's chain that jumps to the host port chain of each sandbox. */
     private static final String PORTS = "CNI-HOSTPORT-DNAT";
 
     private static final List<String> PORT_CHAINS =

@@ -39,9 +39,7 @@ public final class NetworkTools {
     private final List<String> aptSettings;
 
     /**
-     * Has no side effects.
-     *
-     * @param directory see {@link #directory}
+     * @param directory the tools directory, see {@link #directory}
      */
     public NetworkTools(Path directory) {
         this(directory, EngineBinaries::hostHas, List.of());
@@ -106,7 +104,9 @@ public final class NetworkTools {
         }
     }
 
-    /** The caller holds the lock of the directory. */
+    /**
+     * Unpacks the tools and writes their wrapper scripts. The caller must hold the directory lock.
+     */
     void install(AptPackageFetcher apt) throws IOException {
         var names =
                 PACKAGES.keySet().stream()

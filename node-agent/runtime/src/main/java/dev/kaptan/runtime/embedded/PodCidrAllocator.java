@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record PodCidrAllocator(CidrClaims claims) {
 
-    /** Upstream's customary range and the next ten. */
+    /** The candidate Pod CIDRs: 10.244.0.0/16 to 10.254.0.0/16. */
     private static final List<Ipv4Cidr> CANDIDATES =
             IntStream.rangeClosed(244, 254)
                     .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/16"))
@@ -50,7 +50,7 @@ record PodCidrAllocator(CidrClaims claims) {
         return range;
     }
 
-    /** Claims the range of a cluster on other hosts that this one joins. */
+    /** Claims the Pod CIDR of the existing cluster that this host joins. */
     void use(Ipv4Cidr range, EngineDirectoryLayout files) throws IOException {
         if (range.equals(readRecorded(files.podRange()))) {
             claims.tryClaim(range, files.directory());

@@ -35,7 +35,7 @@ final class WrapperScripts {
      */
     static void write(Path script, Path unpacked, Path home) throws IOException {
         var name = script.getFileName().toString();
-        // The package leaves the name iptables to the alternatives system.
+        // Use the multi-call binary for iptables, whose symlink only update-alternatives creates.
         boolean multiCall = name.equals(PackageSet.IPTABLES);
         var file = multiCall ? "xtables-nft-multi" : name;
         var program =

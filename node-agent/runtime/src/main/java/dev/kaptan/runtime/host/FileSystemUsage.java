@@ -31,7 +31,7 @@ public record FileSystemUsage(
         /** Larger than {@code struct statvfs} in any libc for 64-bit Linux. */
         private static final long SIZE = 256;
 
-        /** Indexes of its eight-byte fields; the first field is the preferred I/O block size. */
+        /** Indexes of the eight-byte fields of {@code struct statvfs}. */
         private static final int BLOCK_SIZE = 1;
 
         private static final int BLOCKS = 2;

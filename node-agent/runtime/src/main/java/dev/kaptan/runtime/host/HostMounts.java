@@ -119,7 +119,7 @@ public final class HostMounts {
                 .toList();
     }
 
-    /** The kernel writes spaces, tabs, line breaks and backslashes as octal numbers. */
+    /** Decodes the octal escapes that the kernel uses for whitespace and backslashes. */
     private static String unescaped(String text) {
         return ESCAPE.matcher(text)
                 .replaceAll(escape -> {

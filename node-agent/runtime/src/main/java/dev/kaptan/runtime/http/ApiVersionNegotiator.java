@@ -20,7 +20,7 @@ final class ApiVersionNegotiator {
     private volatile @Nullable String prefix;
 
     /**
-     * @param newest the minor number of version 1; 0 for unversioned paths
+     * @param newest the highest minor version of API 1.x to use; 0 for unversioned paths
      */
     ApiVersionNegotiator(int newest) {
         this.newest = newest;
@@ -59,7 +59,9 @@ final class ApiVersionNegotiator {
         return version.matches("1\\.\\d{1,4}") ? Integer.parseInt(version.substring(2)) : 0;
     }
 
-    /** If the engine rejects the negotiated version, it was replaced by another release. */
+    /**
+     * Forces a new negotiation if the engine rejects the API version, as it may after an upgrade.
+     */
     void check(int status, String message) {
         if (newest != 0 && status == 400 && message.contains("API version")) {
             prefix = null;

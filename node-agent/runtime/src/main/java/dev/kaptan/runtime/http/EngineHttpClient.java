@@ -220,7 +220,10 @@ public final class EngineHttpClient implements DockerHttpClient {
         T run() throws IOException;
     }
 
-    /** Unix sockets have no read timeout, so a blocked read is ended by closing the connection. */
+    /**
+     * Runs the operation and closes the connection at the deadline, because Unix sockets have no
+     * read timeout.
+     */
     private <T> T withDeadline(
             EngineConnection connection, Duration timeout, HttpOperation<T> httpOperation)
             throws IOException {

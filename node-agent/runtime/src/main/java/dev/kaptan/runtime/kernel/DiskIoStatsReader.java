@@ -54,7 +54,7 @@ record DiskIoStatsReader(Path devices) {
         }
     }
 
-    /** Lines are {@code 8:0 Read 12}, and one {@code Total 12} for all devices. */
+    /** Parses cgroup v1 lines like {@code 8:0 Read 12}, skipping the total for all devices. */
     private static void read(Path file, String what, Map<String, Map<String, Long>> counts)
             throws IOException {
         for (var line : ControlGroup.text(file).lines().toList()) {
@@ -65,7 +65,7 @@ record DiskIoStatsReader(Path devices) {
         }
     }
 
-    /** Lines are {@code 8:0 rbytes=1 wbytes=2 rios=3 wios=4}, followed by more fields. */
+    /** Parses cgroup v2 lines like {@code 8:0 rbytes=1 wbytes=2 rios=3 wios=4}. */
     private static void readUnified(String text, Map<String, Map<String, Long>> counts) {
         var names =
                 Map.of(

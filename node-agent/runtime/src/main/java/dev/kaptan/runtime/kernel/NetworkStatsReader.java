@@ -13,7 +13,7 @@ final class NetworkStatsReader {
 
     private NetworkStatsReader() {}
 
-    /** The two header lines have no colon. */
+    /** Parses the interface lines, skipping the header and the loopback interface. */
     static List<InterfaceStats> of(String text) {
         return text.lines()
                 .map(line -> line.split(":", 2))

@@ -255,7 +255,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return images.pull(reference);
     }
 
-    /** An image has at most one layer. */
+    /** Reads the single layer of a simulated image, if it has one. */
     @Override
     public void readLayers(String imageId, Path work, LayerReader reader) throws IOException {
         checkAvailable();

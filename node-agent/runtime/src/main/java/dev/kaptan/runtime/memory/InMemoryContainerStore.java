@@ -56,7 +56,7 @@ final class InMemoryContainerStore {
         return container;
     }
 
-    /** Returns whether the container changed. */
+    /** Applies the function atomically and returns whether the container changed. */
     boolean change(String id, UnaryOperator<InMemoryContainer> change) {
         while (true) {
             InMemoryContainer before = containers.get(id);

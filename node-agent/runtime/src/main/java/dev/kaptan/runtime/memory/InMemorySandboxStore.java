@@ -59,7 +59,7 @@ final class InMemorySandboxStore {
         }
     }
 
-    /** Returns whether it was running. */
+    /** Stops the sandbox and returns whether it was running. */
     boolean stop(String id) {
         Sandbox before = sandboxes.get(id);
         Sandbox after = before == null ? null : stopped(before);
@@ -86,7 +86,7 @@ final class InMemorySandboxStore {
                 sandbox.createdAt());
     }
 
-    /** Returns whether it existed. */
+    /** Stops and removes the sandbox, and returns whether it existed. */
     boolean remove(String id) {
         stop(id);
         return sandboxes.remove(id) != null;

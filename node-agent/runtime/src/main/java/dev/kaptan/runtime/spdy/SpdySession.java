@@ -201,7 +201,9 @@ public final class SpdySession implements AutoCloseable {
         return true;
     }
 
-    /** Server pings have even IDs; client pings have odd ones. */
+    /**
+     * Returns whether a ping is the reply to one that this server sent; server pings have even IDs.
+     */
     private boolean isPingReply(SpdyPingFrame ping) {
         return lastPing > 0 && ping.id() % 2 == 0;
     }

@@ -20,7 +20,10 @@ final class GuardedTarInputStream extends TarArchiveInputStream {
     private static final int BLOCK = 512;
     private static final int MAX_HEADER_BYTES = 1 << 20;
 
-    /** An entry needs at most a pax header, a long name and a long link besides its own header. */
+    /**
+     * The limit on headers per entry. Valid entries need at most four: pax, long name, long link
+     * and their own.
+     */
     private static final int MAX_HEADERS_PER_ENTRY = 8;
 
     private int headers;
@@ -84,7 +87,7 @@ final class GuardedTarInputStream extends TarArchiveInputStream {
                 return header;
             }
         } catch (UncheckedIOException | IllegalArgumentException malformedField) {
-            // reported like a wrong checksum
+            // Fall through to the same error as for a wrong checksum.
         }
         throw new IOException("not a tar archive, or a corrupt one");
     }

@@ -41,7 +41,10 @@ public final class TarReader {
         return archive;
     }
 
-    /** Old archives mark directories only by a trailing slash. */
+    /**
+     * Returns the entry's kind. A regular entry with a trailing slash is a directory, as in old
+     * archives.
+     */
     private static Kind kind(TarArchiveEntry entry) {
         return switch (entry.getLinkFlag()) {
             case TarConstants.LF_NORMAL, TarConstants.LF_OLDNORM, TarConstants.LF_CONTIG ->

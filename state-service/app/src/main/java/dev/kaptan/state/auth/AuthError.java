@@ -17,6 +17,6 @@ public enum AuthError {
     NOT_ENABLED,
     INVALID_TOKEN,
     OLD_REVISION,
-    /** The change would lock every user out. */
+    /** The change would lock out the root user while authentication is enabled. */
     INVALID_MANAGEMENT
 }

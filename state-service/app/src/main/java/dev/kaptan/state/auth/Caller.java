@@ -4,8 +4,8 @@ package dev.kaptan.state.auth;
  * The identity behind a call, taken from its token or certificate.
  *
  * @param user empty for an anonymous caller
- * @param revision the auth revision when the call arrived; a command with an older revision than
- *     the state is rejected and retried
+ * @param revision the auth revision when the call arrived; if it is outdated when a command is
+ *     applied, the command is rejected and retried
  */
 public record Caller(String user, long revision) {
 

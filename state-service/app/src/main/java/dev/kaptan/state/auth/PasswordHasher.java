@@ -7,7 +7,10 @@ public final class PasswordHasher {
 
     private static final int COST = 10;
 
-    /** Checked when the user does not exist, so that the response time is the same. */
+    /**
+     * Verified in place of an unknown user's hash, so that timing does not reveal which users
+     * exist.
+     */
     private static final String DUMMY_HASH = hash("nobody");
 
     private PasswordHasher() {}

@@ -25,8 +25,8 @@ public record BackupFile(Path path) {
     private static final int HASH_BYTES = 32;
 
     /**
-     * etcd's database consists of whole pages, and etcdctl uses the length to decide whether a
-     * stream is complete.
+     * Backups are padded to a multiple of this size, because etcdctl checks the length to detect a
+     * truncated stream.
      */
     private static final int BLOCK_BYTES = 512;
 

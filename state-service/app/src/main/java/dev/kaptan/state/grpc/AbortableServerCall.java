@@ -15,8 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A server call that other threads can abort at any time. Its handler immediately sees a cancelled
- * call, even if a client that is not reading finds out much later.
+ * A server call that any thread can abort. The handler sees the cancellation immediately, even if
+ * the client has stopped reading.
  */
 final class AbortableServerCall<Q, A>
         extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {

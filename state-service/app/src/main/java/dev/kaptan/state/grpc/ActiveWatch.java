@@ -12,7 +12,9 @@ final class ActiveWatch {
 
     private static final long NOT_READING = 0;
 
-    /** A response ends with the first complete revision that brings it to this size. */
+    /**
+     * The target size of a watch response. A revision is never split, so a response may be larger.
+     */
     private static final int RESPONSE_BYTES = 512 * 1024;
 
     private final long id;
@@ -50,8 +52,8 @@ final class ActiveWatch {
     }
 
     /**
-     * Starts reading at the revision. Returns false if a read is already in progress, since that
-     * read will reach the revision anyway.
+     * Starts reading events at the revision. Returns false if a read is in progress, which will
+     * reach the revision anyway.
      */
     boolean startReading(long from) {
         if (isReading()) {

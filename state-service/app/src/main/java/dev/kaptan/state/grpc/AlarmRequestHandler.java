@@ -60,7 +60,10 @@ final class AlarmRequestHandler {
                 .toList();
     }
 
-    /** etcd clients disarm all alarms by sending member 0 and no alarm type. */
+    /**
+     * Activates or deactivates alarms and returns those that changed. Deactivating with member 0
+     * and no kind clears all alarms.
+     */
     private List<Alarms.Alarm> set(long member, Alarms.@Nullable AlarmKind kind, boolean active) {
         authorizer.requireAdmin();
         var changed = new ArrayList<Alarms.Alarm>();

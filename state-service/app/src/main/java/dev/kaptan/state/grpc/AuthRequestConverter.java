@@ -91,7 +91,10 @@ final class AuthRequestConverter {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
-    /** etcd also accepts a base64-encoded bcrypt hash instead of the password. */
+    /**
+     * Returns the password's hash, or decodes {@code given}, the base64-encoded bcrypt hash that
+     * etcd accepts instead.
+     */
     private static String hash(String password, String given) {
         if (!password.isEmpty() || given.isEmpty()) {
             return PasswordHasher.hash(password);

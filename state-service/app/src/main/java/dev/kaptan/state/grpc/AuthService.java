@@ -260,8 +260,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         calls.respondBlocking(
                 client,
                 () -> {
-                    // Checks the permission first, so that other users learn nothing from parse
-                    // errors.
+                    // Authorize before parsing, so that only administrators see validation errors.
                     authorizer.requireAdmin();
                     var command = new StoreCommand.ChangeAuth(change.get());
                     var done = store.execute(authorizer.withCaller(command));

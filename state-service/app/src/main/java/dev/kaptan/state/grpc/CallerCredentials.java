@@ -28,7 +28,7 @@ record CallerCredentials(Metadata headers, Attributes connection) {
     /** The header in which etcd's HTTP clients send the token. */
     private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
-    /** A proxy's certificate does not identify the client behind the proxy. */
+    /** Marks a call from a gRPC gateway, whose certificate does not identify the client. */
     private static final Metadata.Key<String> PROXIED = key("grpcgateway-accept");
 
     /** Returns an interceptor that stores each call's credentials for {@link #current}. */
@@ -47,7 +47,7 @@ record CallerCredentials(Metadata headers, Attributes connection) {
         };
     }
 
-    /** Returns whether the call comes from this JVM, which can read the store's memory anyway. */
+    /** Returns whether the call comes from this JVM. Such calls have root permissions. */
     boolean isInProcess() {
         return connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InProcessSocketAddress;
     }

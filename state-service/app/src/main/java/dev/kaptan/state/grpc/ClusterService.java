@@ -121,7 +121,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 });
     }
 
-    /** A member has exactly one peer URL, whereas etcd allows several. */
+    /** Returns the only peer URL. Unlike etcd, Kaptan rejects several URLs for one member. */
     private static String requireSingleUrl(List<String> urls) {
         if (urls.size() != 1) {
             throw EtcdError.MEMBER_BAD_URLS.exception();

@@ -87,7 +87,7 @@ final class GrpcErrorMapper {
         return error == null ? unsupported(failure) : error.exception();
     }
 
-    /** etcd has no equivalent error because it supports every membership operation. */
+    /** Returns UNIMPLEMENTED. etcd has no error for an unsupported membership operation. */
     private static StatusRuntimeException unsupported(MembershipException failure) {
         return Status.UNIMPLEMENTED
                 .withDescription("kaptan: " + failure.getMessage())

@@ -43,8 +43,8 @@ import javax.net.ssl.SSLException;
 public final class GrpcServer implements AutoCloseable {
 
     /**
-     * Like etcd, the transport accepts this much over the request limit so that the server can
-     * return its own error.
+     * The margin by which a gRPC message may exceed the request limit, so that clients get etcd's
+     * "request is too large" error.
      */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
@@ -138,7 +138,10 @@ public final class GrpcServer implements AutoCloseable {
                 .intercept(credentials);
     }
 
-    /** Passes messages without copying, so clients share the store's byte arrays. */
+    /**
+     * Starts the in-process server. It does not copy messages, so clients share the store's byte
+     * arrays.
+     */
     private Server startInProcess(
             String name, List<BindableService> services, ServerInterceptor credentials)
             throws IOException {

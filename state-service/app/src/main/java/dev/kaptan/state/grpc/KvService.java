@@ -58,8 +58,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Single-key reads start on the connection's thread and complete there if no other member is
-     * involved, which is cheaper than a thread switch.
+     * Starts single-key reads on the connection's thread to avoid a thread switch. Range reads get
+     * their own thread.
      */
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
@@ -128,7 +128,10 @@ final class KvService extends KVGrpc.KVImplBase {
         return Futures.join(execute(request, KvRequestConverter.txn(request)));
     }
 
-    /** Blocks if the transaction is read-only. */
+    /**
+     * Submits a writing transaction to the log, or evaluates a read-only one on this thread, which
+     * may block.
+     */
     private CompletableFuture<TxnResponse> execute(TxnRequest request, KvOperation.Txn txn) {
         return txn.writes()
                 ? write(request, txn)
@@ -204,7 +207,7 @@ final class KvService extends KVGrpc.KVImplBase {
         return view;
     }
 
-    /** A read-only transaction needs no quorum if all of its reads are serializable. */
+    /** Returns whether all operations are serializable reads, which need no quorum. */
     private static boolean allSerializable(TxnRequest request) {
         return Stream.of(request.getSuccessList(), request.getFailureList())
                 .flatMap(List::stream)

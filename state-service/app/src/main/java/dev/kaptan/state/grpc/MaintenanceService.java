@@ -30,12 +30,12 @@ import java.io.UncheckedIOException;
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     /**
-     * The etcd release with the same API. Clients detect features by version: from 3.5.13 they rely
-     * on progress requests waiting for all events.
+     * The etcd version reported to clients, which use it to detect features. From 3.5.13, they rely
+     * on a progress response following all earlier events.
      */
     static final String VERSION = "3.5.30";
 
-    /** The cluster version that members of that release report. */
+    /** The cluster version that etcd {@link #VERSION} reports. */
     static final String CLUSTER_VERSION = "3.5.0";
 
     private final StateStore store;

@@ -21,8 +21,8 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
     private final Function<Q, A> handler;
 
     /**
-     * Counts the open client side and the request in progress. The stream completes when the count
-     * reaches zero.
+     * The number of requests in progress, plus one until the client half-closes. The stream
+     * completes at zero.
      */
     private final AtomicInteger open = new AtomicInteger(1);
 
@@ -70,10 +70,7 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
         end();
     }
 
-    /**
-     * Requests the next message once the response has been sent and the client is ready. Called on
-     * both events.
-     */
+    /** Requests the next message if the previous response has been sent and the client is ready. */
     private void requestNext() {
         if (client.isReady() && idle.compareAndSet(true, false)) {
             client.request(1);

@@ -23,7 +23,10 @@ final class RequireLeaderInterceptor implements ServerInterceptor {
 
     private static final String REQUIRED = "true";
 
-    /** etcd's maxNoLeaderCnt. Recreating a stream costs much more than retrying a rejected call. */
+    /**
+     * The number of consecutive checks without a leader after which streams are closed (etcd's
+     * maxNoLeaderCnt).
+     */
     private static final int MAX_NO_LEADER_COUNT = 3;
 
     private final LongSupplier leader;

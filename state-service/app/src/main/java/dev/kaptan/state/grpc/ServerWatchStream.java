@@ -116,8 +116,8 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
     }
 
     /**
-     * Sends progress to watches that requested it and have had no other response since the last
-     * time.
+     * Schedules a progress notification for the watches that requested them and were idle during
+     * the last interval.
      */
     void scheduleProgress() {
         progressDue = true;
@@ -174,7 +174,8 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         if (!tryCatchUp()) {
             return;
         }
-        // Collect first, so that a new watch is given a revision that it cannot have missed.
+        // Advance readUpTo before creating watches, so that new watches report an up-to-date
+        // revision.
         collectPendingReads();
         handleRequests();
         collectPendingReads();
@@ -188,7 +189,8 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
     }
 
     /**
-     * Without catching up, a watch on a freshly started member would begin at its last snapshot.
+     * Waits until this member has caught up after startup, so that watches do not start from stale
+     * state. On failure, ends the stream and returns false.
      */
     private boolean tryCatchUp() {
         try {

@@ -32,8 +32,8 @@ final class StorageQuota {
     }
 
     /**
-     * Admits a request of the given size. If it does not fit, raises the alarm and then fails with,
-     * or throws, etcd's no-space error.
+     * Checks that a request fits the quota. Otherwise raises the NOSPACE alarm and reports etcd's
+     * no-space error, thrown or through the future.
      */
     CompletableFuture<?> admit(long requestBytes) {
         var size = store.local().size();

@@ -76,7 +76,10 @@ final class TxnValidator {
         return modifiedKeys;
     }
 
-    /** Both branches of a nested transaction may modify the same key, because only one runs. */
+    /**
+     * Adds the keys that a nested transaction modifies. Its two branches may modify the same key,
+     * because only one runs.
+     */
     private static void addNested(ModifiedKeys outer, TxnRequest nested) {
         var success = changes(nested.getSuccessList());
         var failure = changes(nested.getFailureList());

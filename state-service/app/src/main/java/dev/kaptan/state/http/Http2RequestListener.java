@@ -66,7 +66,9 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
         }
     }
 
-    /** Trailers, which have no method, and malformed headers are also passed to gRPC. */
+    /**
+     * Returns whether gRPC should handle the headers. This includes trailers and malformed headers.
+     */
     private static boolean isGrpc(Http2Headers headers) {
         var type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         return headers.method() == null

@@ -62,7 +62,10 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
         }
     }
 
-    /** Lets other protocols, such as TLS, be rejected without waiting for a full request line. */
+    /**
+     * Checks the first byte, so that other protocols, such as TLS, are rejected without waiting for
+     * a request line.
+     */
     private static boolean canStartHttpMethod(byte first) {
         return first >= 'A' && first <= 'Z';
     }

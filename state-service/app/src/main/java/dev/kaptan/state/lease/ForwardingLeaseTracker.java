@@ -63,7 +63,9 @@ public final class ForwardingLeaseTracker implements LeaseTracker {
         return out.toByteArray();
     }
 
-    /** Throws {@link ReplicatedLogException} if there is no leader. */
+    /**
+     * Sends a lease request to the leader. Throws {@link ReplicatedLogException} if there is none.
+     */
     private @Nullable Long forward(int kind, long id) {
         var request = new BytesWriter(16);
         request.tag(kind);

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Tracks lease expiry. Calls may block and may throw the log's exceptions. */
+/** Tracks lease expiry. Calls may block and may throw {@code ReplicatedLogException}. */
 public interface LeaseTracker {
 
     /**

@@ -37,8 +37,8 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
     private final Map<Long, TrackedLease> leases = new HashMap<>();
 
     /**
-     * Used by the leader; one entry per lease. An entry may be earlier than the real deadline,
-     * because a renewed lease is requeued only when its entry comes due.
+     * The leader's expiry queue, with one entry per lease. A renewal does not update the entry; the
+     * lease is requeued when the old deadline passes.
      */
     private final PriorityQueue<LeaseDeadline> deadlines =
             new PriorityQueue<>((one, other) -> Long.compare(one.nanos - other.nanos, 0));
@@ -109,7 +109,7 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
         });
     }
 
-    /** Returns an expired lease again every second until it is revoked. */
+    /** Returns the expired leases. Each is returned again every second until it is revoked. */
     @Override
     public List<Long> expired() {
         return locked(() -> {

@@ -3,10 +3,10 @@ package dev.kaptan.state.log;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An ordered, durable sequence of entries on which all members agree. An entry for which {@link
- * #append} has returned survives the crash of any minority of members, and of all members together.
+ * An ordered, durable sequence of entries on which all members agree. Once {@link #append} returns,
+ * the entry survives the loss of a minority of members and a simultaneous crash of all.
  *
- * <p>Every implementation runs {@code ReplicatedLogContract}.
+ * <p>Every implementation must pass {@code ReplicatedLogContract}.
  *
  * @param <R> the state machine's result of applying an entry
  */
@@ -41,9 +41,8 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     }
 
     /**
-     * Queries non-replicated state on the leader's state machine. The responding member is
-     * confirmed to still be the leader afterwards. Throws {@link ReplicatedLogException} if there
-     * is no leader.
+     * Queries non-replicated state on the leader, which confirms its leadership before it responds.
+     * Throws {@link ReplicatedLogException} if there is no leader.
      */
     byte[] queryLeader(byte[] request);
 
@@ -54,8 +53,8 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     void barrier();
 
     /**
-     * Like {@link #barrier}, but returns immediately. The future completes like that of {@link
-     * #submit}.
+     * Like {@link #barrier}, but returns immediately. As with {@link #submit}, continuations must
+     * not block.
      */
     CompletableFuture<Void> submitBarrier();
 

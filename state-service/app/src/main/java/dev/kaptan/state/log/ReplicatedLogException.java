@@ -47,12 +47,12 @@ public final class ReplicatedLogException extends RuntimeException {
         return new ReplicatedLogException(Reason.NO_SPACE, "not enough free disk space", null);
     }
 
-    /** The snapshot could not be written; the log keeps appending entries. */
+    /** Reports that a snapshot could not be written. The log still accepts entries. */
     public static ReplicatedLogException notWritten(Throwable cause) {
         return new ReplicatedLogException(Reason.STOPPED, "nothing was written: " + cause, cause);
     }
 
-    /** A snapshot was written, but the log keeps the entries that it covers. */
+    /** Reports that a snapshot was written but the entries that it covers could not be purged. */
     public static ReplicatedLogException notPurged(Throwable cause) {
         return new ReplicatedLogException(
                 Reason.STOPPED, "it was written, but no entries were dropped: " + cause, cause);

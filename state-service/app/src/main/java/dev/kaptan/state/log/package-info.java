@@ -1,4 +1,7 @@
-/** The replicated log interface that both engines implement. Entries are opaque bytes. */
+/**
+ * The replicated log interface that the Ratis and PostgreSQL engines implement. Entries are opaque
+ * bytes.
+ */
 @NullMarked
 package dev.kaptan.state.log;
 

@@ -42,7 +42,10 @@ public final class CommandAuthorizer {
         }
     }
 
-    /** Issuing a token requires an existing user and an unchanged password. */
+    /**
+     * Rejects the token unless its user exists and the auth state is unchanged since the password
+     * check.
+     */
     static void checkToken(AuthState auth, StoreCommand.IssueToken issue) {
         if (!auth.enabled()) {
             throw new AuthException(AuthError.NOT_ENABLED);
@@ -60,8 +63,7 @@ public final class CommandAuthorizer {
             case KvOperation operation -> checkOperation(operation);
             case StoreCommand.LeaseRevoke(long id) -> checkLeaseKeys(id);
             case StoreCommand.ChangeAuth change -> permissionChecker.checkAdmin();
-            // As in etcd, the gRPC services authorize these commands, which modify no keys
-            // themselves.
+            // As in etcd, these commands are authorized in the gRPC services instead.
             case StoreCommand.Compact compact -> {}
             case StoreCommand.LeaseGrant grant -> {}
             case StoreCommand.SetAlarm alarm -> {}

@@ -39,6 +39,9 @@ public sealed interface CommandResult {
 
     record TokenIssued() implements CommandResult {}
 
-    /** The result of a command that another member executed and only announced to this one. */
+    /**
+     * The placeholder result of a command that another PostgreSQL-backed instance executed and
+     * broadcast.
+     */
     record Announced() implements CommandResult {}
 }

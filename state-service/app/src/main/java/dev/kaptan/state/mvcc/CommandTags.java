@@ -15,7 +15,7 @@ final class CommandTags {
     static final int ISSUE_TOKEN = 10;
     static final int CALLED_BY = 11;
 
-    /** Flag added to the encoded sort target. */
+    /** Added to the encoded sort target if {@code RangeSort.afterLimit} is set. */
     static final int AFTER_LIMIT = 8;
 
     static final int VERSION = 1;

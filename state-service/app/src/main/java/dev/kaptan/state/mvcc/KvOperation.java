@@ -108,9 +108,7 @@ public sealed interface KvOperation {
             return comparisons.stream().allMatch(each -> each.matches(keys));
         }
 
-        /**
-         * Returns whether a branch has several operations, so that the validation order matters.
-         */
+        /** Returns whether either branch has more than one operation. */
         boolean hasSeveralOperations() {
             return success.size() > 1 || failure.size() > 1;
         }

@@ -29,7 +29,7 @@ final class MvccTransaction {
 
     CommandResult run(KvOperation operation) {
         switch (operation) {
-            // For a single put, etcd checks the lease first.
+            // As in etcd, a put reports a missing lease before a missing key.
             case KvOperation.Put put when put.lease() != 0 -> requireLease(put.lease());
             case KvOperation.Txn txn when txn.hasSeveralOperations() ->
                     new TxnPreconditions(base, revisionSource).check(txn);

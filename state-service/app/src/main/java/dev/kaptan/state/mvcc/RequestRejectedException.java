@@ -22,7 +22,7 @@ public final class RequestRejectedException extends RuntimeException {
         LEASE_EXISTS,
         NO_SPACE,
         CORRUPT,
-        /** See {@link RequestRejectedException#authError} for details. */
+        /** An auth check failed; see {@link RequestRejectedException#authRejection}. */
         AUTH
     }
 

@@ -71,7 +71,10 @@ final class RevisionHistory implements RevisionSource {
         last = revision.number();
     }
 
-    /** Discards all revisions below {@code number}, and the values that revision replaced. */
+    /**
+     * Discards the revisions below {@code number} and the previous values in that revision's
+     * events.
+     */
     void compact(long number) {
         int dropped = Math.toIntExact(number - window.base);
         int kept = Math.toIntExact(last - number) + 1;

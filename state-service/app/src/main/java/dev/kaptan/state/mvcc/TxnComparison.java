@@ -41,7 +41,7 @@ public record TxnComparison(KeyRange range, Relation relation, Operand operand) 
 
     boolean matches(OrderStatisticTree<byte[], KeyValue> keys) {
         if (range.count(keys) == 0) {
-            // A value cannot express "missing", so the comparison fails, as in etcd.
+            // As in etcd, a value comparison always fails for a missing key.
             return !(operand instanceof Operand.Value) && matches(KeyValue.absent(range.start()));
         }
         boolean[] all = {true};

@@ -32,7 +32,7 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress)
     @Override
     public RunningEngine start(StoreStateMachine host) throws IOException {
         var lessor = new Lessor(System::nanoTime);
-        // Not the leader until Raft reports otherwise.
+        // Leases must not expire here until Raft reports this member as the leader.
         lessor.leading(false);
         host.addListener(lessor);
         host.setQueryHandler(request -> ForwardingLeaseTracker.handleRequest(lessor, request));

@@ -153,8 +153,8 @@ public final class StateNode implements AutoCloseable {
     }
 
     /**
-     * Catches up eagerly, so that serializable reads work even if the quorum is lost before the
-     * first read.
+     * Catches up with the cluster at startup, so that serializable reads work even if the quorum is
+     * lost before the first read.
      */
     private void catchUp() {
         while (!executor.isShutdown()) {
@@ -173,8 +173,8 @@ public final class StateNode implements AutoCloseable {
     }
 
     /**
-     * Runs once a second, etcd's election timeout. The number of runs without a leader decides when
-     * streams end.
+     * Counts leader changes, closes streams that require a missing leader and, on the leader,
+     * expires leases. Runs once a second.
      */
     private void checkLeader() {
         long leader = store.leader();
@@ -192,7 +192,7 @@ public final class StateNode implements AutoCloseable {
                 .forEach(ids -> executor.execute(() -> revoke(ids)));
     }
 
-    /** Adds the store's own identity where authentication requires one. */
+    /** Attaches the internal root caller to the command if authentication is enabled. */
     private StoreCommand asInternalCaller(StoreCommand command) {
         return store.readLocally().auth().enabled()
                 ? new StoreCommand.WithCaller(Caller.INTERNAL, command)

@@ -40,7 +40,9 @@ final class AppendEntriesSequencer {
         this.server = server;
     }
 
-    /** Does not block on other requests. Heartbeats are handled concurrently with them. */
+    /**
+     * Passes a request to Ratis in order, without blocking. Heartbeats are passed on immediately.
+     */
     synchronized CompletableFuture<AppendEntriesReplyProto> append(
             AppendEntriesRequestProto request) {
         if (request.getEntriesCount() == 0) {
@@ -57,8 +59,8 @@ final class AppendEntriesSequencer {
     }
 
     /**
-     * A heartbeat commits up to the entry that it references. Ratis also accepts an entry that is
-     * still waiting to be written, while the log may hold an earlier leader's entry at that index.
+     * Strips the previous-entry reference so that the heartbeat commits nothing. While entries are
+     * being written, Ratis could otherwise commit an earlier leader's entry at that index.
      */
     private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto heartbeat) {
         return heartbeat.toBuilder().clearPreviousLog().build();

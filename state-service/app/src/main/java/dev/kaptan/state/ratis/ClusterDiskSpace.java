@@ -24,7 +24,10 @@ final class ClusterDiskSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiskSpace.class);
 
-    /** How long a full-disk report stays valid. The member repeats it with the next entries. */
+    /**
+     * How long a follower's full-disk report stays valid. The follower repeats it whenever it
+     * rejects entries.
+     */
     private static final Duration REPORT_TTL = Duration.ofSeconds(5);
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);

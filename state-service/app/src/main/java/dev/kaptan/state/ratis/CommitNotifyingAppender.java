@@ -29,7 +29,7 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
      */
     private static final long HEARTBEAT_MILLIS = 150;
 
-    /** How much later than the leader a follower may notify its watchers of commits. */
+    /** The maximum delay in sending the commit index to a follower that has no waiting client. */
     private static final long LAG_MILLIS = 5;
 
     /** The delay before resending a snapshot to a member that responds but did not accept it. */
@@ -84,9 +84,9 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * Ratis calls this after every reply and commit, and most calls need no action. Work that
-     * becomes due later is picked up after the wait, which is short while the follower has entries
-     * whose commit it has not been sent.
+     * Wakes the appender only if there is something to send or it is stopping. Ratis calls this
+     * after every reply and commit. Unsent commits need no wake-up, because they shorten the
+     * appender's wait.
      */
     @Override
     public void notifyLogAppender() {
@@ -95,7 +95,10 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
         }
     }
 
-    /** Pending entries carry the commit index. A heartbeat carries it only if there are none. */
+    /**
+     * Returns the time until the next heartbeat, shortened if a commit index must be sent and no
+     * pending entry can carry it.
+     */
     @Override
     public long getHeartbeatWaitTimeMs() {
         long untilHeartbeat =
@@ -171,8 +174,8 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * A follower cannot commit entries that it does not have. While entries are in flight, Ratis
-     * sends no commit index in heartbeats; their reply wakes this thread.
+     * Returns whether a heartbeat could send the follower a newer commit index. Ratis omits that
+     * index while entries are in flight.
      */
     private boolean hasUnsentCommit() {
         return notifiableCommit() > notifiedCommit && !hasPendingDataRequests();

@@ -27,7 +27,7 @@ public final class DataDirectoryLock implements AutoCloseable {
         }
     }
 
-    /** The OS also releases the lock when the process exits for any reason. */
+    /** Releases the lock. The OS also releases it when the process exits. */
     @Override
     public void close() throws IOException {
         channel.close();

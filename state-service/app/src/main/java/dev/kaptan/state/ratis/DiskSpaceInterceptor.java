@@ -33,7 +33,10 @@ final class DiskSpaceInterceptor implements InvocationHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceInterceptor.class);
 
-    /** The delay before the leader resends the entries. It waits up to 3 s for a reply. */
+    /**
+     * How long a rejection is delayed, to slow the leader's retries. Must stay below the leader's 3
+     * s reply timeout.
+     */
     private static final long PAUSE_MILLIS = 2_000;
 
     private final RaftServer server;
@@ -110,8 +113,8 @@ final class DiskSpaceInterceptor implements InvocationHandler {
     }
 
     /**
-     * Allows for twice the size: log files are at least half full, because an entry that does not
-     * fit starts the next file.
+     * Returns whether the in-flight entries fit on the disk. Requires twice their size, because log
+     * files may be only half full.
      */
     private boolean fits(long all, long these) throws IOException {
         boolean fits = space.hasSpaceFor(2 * all);

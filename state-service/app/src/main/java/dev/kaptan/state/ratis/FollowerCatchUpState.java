@@ -41,7 +41,8 @@ final class FollowerCatchUpState {
         }
         boolean promoted = raft.isConfigurationStable() && raft.isVoter(peer);
         if (learner || promoted) {
-            // Ratis drops a member that is not marked as caught up when another new member fails.
+            // Mark the member as caught up; otherwise Ratis drops it when another new member fails
+            // to join.
             catchUp();
         }
         return !promoted;

@@ -58,10 +58,7 @@ final class LocalRatisClient {
         }
     }
 
-    /**
-     * Calls the division directly; the server would hand each entry to another thread and wait for
-     * it.
-     */
+    /** Returns the server's Raft group. Calling it directly avoids a thread switch per entry. */
     private RaftClientAsynchronousProtocol division() throws IOException {
         return (RaftClientAsynchronousProtocol) server.getDivision(group);
     }
@@ -124,8 +121,8 @@ final class LocalRatisClient {
     }
 
     /**
-     * Ratis replies "not the leader" both for entries it did not accept and for entries in flight
-     * when it lost leadership. Only the entry's own flag tells them apart.
+     * Classifies a reply. Ratis reports "not the leader" for both rejected and already appended
+     * entries, so the entry's appended flag decides.
      */
     private static AppendOutcome outcome(
             ProposedEntry entry, @Nullable RaftClientReply reply, @Nullable Throwable failure) {

@@ -104,7 +104,9 @@ final class LogSegmentReader implements AutoCloseable {
         return bytes;
     }
 
-    /** Protobuf omits fields whose value is zero. */
+    /**
+     * Reads an entry's index. Returns 0 if the field is absent, because protobuf omits zero values.
+     */
     private static long index(ByteBuffer entry) {
         entry.get();
         varint(entry);

@@ -120,8 +120,8 @@ final class LogSegmentVerifier {
     }
 
     /**
-     * Deletes files left by an interrupted purge. Ratis deletes the newest file first and would
-     * then find a gap.
+     * Deletes the log files before a gap that an interrupted purge left, and returns the others.
+     * Ratis purges newest first.
      */
     private List<LogSegment> removePurgeLeftovers(long covered) throws IOException {
         int from = 0;

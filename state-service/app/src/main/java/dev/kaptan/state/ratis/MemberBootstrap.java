@@ -69,7 +69,8 @@ final class MemberBootstrap {
     }
 
     /**
-     * With a different token the old data would still be on disk, but the store would appear empty.
+     * Rejects a directory that holds data of another cluster token, because the store would appear
+     * empty.
      */
     private void requireNoOtherCluster() throws IOException {
         for (var other : ClusterIdentity.groupsIn(settings.directory())) {
@@ -132,8 +133,8 @@ final class MemberBootstrap {
     }
 
     /**
-     * Rejects a member that lost its log. It no longer has its votes and acknowledgements, so it
-     * could contradict both.
+     * Rejects this member if it has started before but lost its log, because it could contradict
+     * its earlier votes and acknowledgements.
      */
     private void requireNew(RaftPeerId self) throws IOException {
         for (var other : settings.others()) {

@@ -58,7 +58,7 @@ record MemberList(List<KnownMember> known) {
         return known.stream().map(KnownMember::member).toList();
     }
 
-    /** Returns this process's member; if it is not listed, as its settings describe it. */
+    /** Returns this member from the list, or builds it from the settings if it is not listed. */
     LogStatus.Member self(RaftPeerId self, ClusterIdentity identity, RatisSettings settings) {
         var listed = member(self);
         return listed != null
@@ -102,7 +102,7 @@ record MemberList(List<KnownMember> known) {
                     new ReportedMember(
                             RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
         }
-        // Earlier versions did not send this flag.
+        // Older Kaptan versions do not send the "current" flag; assume true.
         return new ReportedMembers(List.copyOf(reportedMember), !in.hasMore() || in.flag());
     }
 

@@ -103,8 +103,8 @@ final class MemberRegistration {
     }
 
     /**
-     * Returns whether later members can reach this one at its recorded address. Only a single
-     * member corrects that address itself.
+     * Returns false if this is the only member and the Raft configuration holds an outdated peer
+     * address for it.
      */
     private boolean isPeerUrlCurrent() {
         return settings.transport() == null

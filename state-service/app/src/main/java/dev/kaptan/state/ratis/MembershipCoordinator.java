@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  */
 final class MembershipCoordinator {
 
-    /** As in etcd. */
+    /** The maximum number of learners, as in etcd. */
     private static final int MAX_LEARNERS = 1;
 
     /** A learner that lags by more entries than this would delay commits if promoted. */
@@ -159,7 +159,8 @@ final class MembershipCoordinator {
             }
             var others = without(raft.voters(), known.peer());
             if (known.peer().equals(raft.self()) && !others.isEmpty()) {
-                // The others cannot reach a member with a new peer URL until it is restarted there.
+                // Give up leadership first: this member is unreachable at its new URL until it
+                // restarts.
                 transferToBestCandidate(others);
                 throw ReplicatedLogException.noLeader(null);
             }
@@ -201,8 +202,8 @@ final class MembershipCoordinator {
     }
 
     /**
-     * Ratis ignores a change of addresses alone, so the priorities are changed too. All of them
-     * change, because every member can be elected only if priorities are equal.
+     * Changes a member's address. Ratis ignores address-only changes, so this also toggles the
+     * priority of all members, which must be equal for each to be electable.
      */
     private void move(RaftPeerId peer, String address) {
         int other = priority() == 0 ? 1 : 0;

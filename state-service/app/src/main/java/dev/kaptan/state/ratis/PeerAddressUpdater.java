@@ -28,7 +28,7 @@ final class PeerAddressUpdater {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddressUpdater.class);
 
-    /** Null for a member without peers. */
+    /** Ratis' connections to the peers, or null for a member without peers. */
     private final @Nullable PeerProxyMap<?> proxies;
 
     PeerAddressUpdater(RaftServer server) {

@@ -18,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 /** Handles peer calls from other members, and this member's own calls when it is the leader. */
 final class PeerCallHandler implements PeerService.CallHandler {
 
-    /** Well below the time that a starting member waits for a response. */
+    /**
+     * How long to wait for a quorum to confirm the member list. Well below the starting member's
+     * request timeout.
+     */
     private static final long CONFIRMATION_MILLIS = 500;
 
     private static final int PROPOSER_BYTES = 16;
@@ -89,10 +92,13 @@ final class PeerCallHandler implements PeerService.CallHandler {
         };
     }
 
-    /** An empty entry triggers a snapshot, which frees space, so it skips the disk space check. */
+    /**
+     * Appends a proposed entry. An empty entry skips the disk space check, because it triggers a
+     * snapshot that frees space.
+     */
     private CompletionStage<byte[]> propose(byte[] content) {
         if (!dependencies.isOperational()) {
-            // The next leader may have disk space.
+            // This log has stopped; the sender can retry with the next leader.
             return completed(tag(AppendOutcome.NOT_APPENDED));
         }
         if (content.length > PROPOSAL_HEAD_BYTES) {
@@ -124,8 +130,8 @@ final class PeerCallHandler implements PeerService.CallHandler {
     }
 
     /**
-     * The response may be a guarantee, such as a lease's remaining TTL. It is valid only if no
-     * other leader was elected meanwhile, which would have reset the lease.
+     * Runs the query and confirms leadership before responding. A new leader resets leases, which
+     * would invalidate a returned TTL.
      */
     private CompletionStage<byte[]> query(byte[] request) {
         if (!dependencies.raft().isLeaderReady()) {
@@ -136,8 +142,8 @@ final class PeerCallHandler implements PeerService.CallHandler {
     }
 
     /**
-     * Marks the list as current if a quorum confirms this leader. Callers always get the list,
-     * because it may show that they are rejected.
+     * Returns the member list, marked as current if a quorum confirms this leader. Even an
+     * unconfirmed list can show a starting member that it is rejected.
      */
     private CompletionStage<byte[]> members() {
         if (!dependencies.raft().isLeaderReady()) {

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 /** Sends peer calls to other members over gRPC. */
 final class PeerClient implements AutoCloseable {
 
-    /** Detects connections to dead or unreachable members. */
+    /** The interval of the keep-alive pings that detect dead or unreachable members. */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
@@ -49,12 +49,13 @@ final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * The future fails with gRPC's exception, in which case the call may still have been executed.
+     * Sends a call to a peer. If the future fails with a gRPC exception, the call may still have
+     * been executed.
      */
     CompletableFuture<byte[]> call(
             String address, PeerCall call, byte[] content, Duration timeout) {
-        // gRPC cancels a call together with the call in whose context it started. This call must
-        // outlive the one being handled.
+        // Start in the root context; otherwise gRPC would cancel this call when the inbound call
+        // ends.
         var outer = Context.ROOT.attach();
         try {
             return start(address, call, content, timeout);
@@ -107,7 +108,10 @@ final class PeerClient implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 
-    /** Resets gRPC's backoff so that a returning member is reconnected immediately. */
+    /**
+     * Returns the channel to a peer. Resets its backoff after a failure, so that a restarted member
+     * is reconnected immediately.
+     */
     private ManagedChannel channel(String address) {
         var channel = channels.computeIfAbsent(address, this::connect);
         if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {

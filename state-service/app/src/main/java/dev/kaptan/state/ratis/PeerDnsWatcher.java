@@ -68,7 +68,10 @@ final class PeerDnsWatcher {
         others.forEach(this::reconnectIfMoved);
     }
 
-    /** Ignores a failed lookup, because the DNS server may be down. */
+    /**
+     * Reconnects if the member's host name resolves to new addresses. Ignores failed lookups,
+     * because DNS may be down.
+     */
     private void reconnectIfMoved(RaftPeer member) {
         var address = member.getAddress();
         var now = lookUp(address);

@@ -32,7 +32,7 @@ final class PeerResponseCodec {
             case ReplicatedLogException log
                     when log.reason() == ReplicatedLogException.Reason.NO_SPACE -> {
                 out.tag(NO_SPACE);
-                // Earlier versions expect a message here.
+                // Older Kaptan versions expect a message after this tag.
                 out.text(String.valueOf(log.getMessage()));
             }
             case MembershipException membership -> {

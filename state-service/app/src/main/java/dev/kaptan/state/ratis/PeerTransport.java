@@ -77,7 +77,7 @@ final class PeerTransport {
         }
     }
 
-    /** Returns no parameters for a member without a peer transport. */
+    /** Returns the Ratis parameters of the peer transport; empty for a member without peers. */
     static Parameters parameters(
             RatisSettings.@Nullable TransportSettings transport,
             PeerService service,
@@ -127,7 +127,7 @@ final class PeerTransport {
         }
     }
 
-    /** Checks the port first, because Ratis exits the process if it is in use. */
+    /** Fails if the port is in use. Ratis would exit the process instead. */
     static void requireFree(InetSocketAddress listen) throws IOException {
         try (var probe = new ServerSocket()) {
             probe.setReuseAddress(true);

@@ -29,8 +29,8 @@ final class PendingProposals<R> {
     private volatile boolean closed;
 
     /**
-     * @param delayedExecutor runs tasks after a delay, which bounds how long a proposal may outlive
-     *     its deadline. A timer per proposal would cost two thread switches.
+     * @param delayedExecutor runs the delayed scan for expired proposals, which is cheaper than a
+     *     timer per proposal
      */
     PendingProposals(Executor delayedExecutor) {
         this.delayedExecutor = delayedExecutor;
@@ -69,9 +69,8 @@ final class PendingProposals<R> {
     }
 
     /**
-     * Called when an entry of {@code term} is applied. Everything that earlier leaders committed
-     * precedes it (Raft section 5.4), so proposals sent to a previous leader are lost, or at best
-     * late.
+     * Fails the proposals sent to earlier leaders once an entry of {@code term} is applied.
+     * Everything that those leaders committed has been applied by then (Raft section 5.4).
      */
     void onNewTerm(long term, @Nullable RaftPeerId leader) {
         for (var proposal : pending.values()) {

@@ -107,7 +107,10 @@ final class Proposer<R> {
                 : AppendOutcome.values()[PeerResponseCodec.read(response).tag()];
     }
 
-    /** The outcome is known at the latest when the first entry of a later leader is applied. */
+    /**
+     * Waits for the proposal's result. Fails it when an entry of a later term is applied or its
+     * deadline passes.
+     */
     private void awaitUncertainOutcome(Proposal<R> proposal) {
         try {
             while (!proposal.result().isDone()) {

@@ -21,7 +21,10 @@ record RaftGroupView(RaftServer.Division division) {
         return division.getId();
     }
 
-    /** Ratis closes itself on fatal errors and does not always notify the state machine. */
+    /**
+     * Returns whether Ratis is running. It closes itself on fatal errors, sometimes without
+     * notifying the state machine.
+     */
     boolean isAlive() {
         return division.getInfo().isAlive();
     }
@@ -88,8 +91,8 @@ record RaftGroupView(RaftServer.Division division) {
     }
 
     /**
-     * During a membership change, both the old and the new configuration need a majority (Raft
-     * section 6).
+     * Returns whether the agreeing members form a majority; during a membership change, of both
+     * configurations (Raft section 6).
      */
     boolean hasQuorum(Predicate<RaftPeerId> agreed) {
         var conf = division.getRaftConf();

@@ -38,8 +38,8 @@ final class RaftMetadataBackup implements AutoCloseable {
     private static final int FRAME_BYTES = MAGIC.length + Integer.BYTES + Integer.BYTES;
 
     /**
-     * More elections than can occur between the last backup and the end of the process, so this
-     * member has never voted in a term that far ahead (Raft section 5.2).
+     * Added to a restored term so that no vote is cast twice (Raft section 5.2). Exceeds the number
+     * of elections possible since the last backup.
      */
     private static final long TERM_SAFETY_MARGIN = 1_000;
 
@@ -74,9 +74,9 @@ final class RaftMetadataBackup implements AutoCloseable {
     }
 
     /**
-     * Restores metadata that differs from the backup because a file is corrupt or was written just
-     * before the process exited. The log brings a restored configuration up to date. The term jumps
-     * to one without votes, so that no vote is cast twice.
+     * Restores the metadata files that differ from the backup, which may be corrupt or newer. A
+     * restored configuration is updated from the log; a restored term is advanced so that no vote
+     * is cast twice.
      */
     void repair() throws IOException {
         var backupRecord = last;
@@ -150,7 +150,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         }
     }
 
-    /** Preallocates the file so that backups still work on a full disk. */
+    /** Opens the backup file and preallocates it, so that backups still work on a full disk. */
     private FileChannel open() throws IOException {
         var opened =
                 FileChannel.open(

@@ -12,7 +12,7 @@ import java.io.File;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Builds the Ratis configuration. Each override has a specific reason. */
+/** Builds the Ratis configuration from the member's settings. */
 final class RaftPropertiesFactory {
 
     private static final RpcType SOLO = new SingleMemberRpc.SingleMemberRpcType();
@@ -26,9 +26,10 @@ final class RaftPropertiesFactory {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(new File(settings.directory().toString())));
-        // Ratis' free space check would prevent startup on a small disk.
+        // Disable Ratis' free space check, which would prevent startup on a small disk.
         RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(0));
-        // Otherwise Ratis would close the member after a laptop sleeps for more than a minute.
+        // Keep Ratis from closing the member after a pause of over a minute, such as a laptop's
+        // sleep.
         RaftServerConfigKeys.setCloseThreshold(properties, seconds(YEAR_SECONDS));
         transport(properties, settings);
         log(properties, settings);
@@ -47,12 +48,10 @@ final class RaftPropertiesFactory {
         RaftConfigKeys.Rpc.setType(properties, PEERS);
         GrpcConfigKeys.Server.setHost(properties, transport.listen().getHostString());
         GrpcConfigKeys.Server.setPort(properties, transport.listen().getPort());
-        // Ratis waits this long between two messages to a follower. Entries are already batched in
-        // the command queue.
+        // Send to followers without delay; the command queue already batches entries.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
-        // The retry delay for a follower after the first failure and after many. The default polls
-        // a dead follower every millisecond at first, and later takes five seconds to notice its
-        // return.
+        // Retry a follower every 10 ms at first, then every 100 ms. The default starts at 1 ms and
+        // later takes five seconds to notice its return.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,50, 100ms,1000");
     }
 
@@ -60,10 +59,9 @@ final class RaftPropertiesFactory {
         var segment = SizeInBytes.valueOf(settings.segmentBytes());
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, segment);
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, segment);
-        // Ratis keeps the entries of closed files in the heap, six files by default.
+        // Cache only one closed log file in the heap instead of six.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
-        // Otherwise Ratis follows every entry with another that records the commit index, and syncs
-        // again.
+        // Do not log the commit index, which would add an entry and a disk sync to every write.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // Snapshots are triggered by log size (see {@link SnapshotDirectory}), and each is followed
         // by a purge.
@@ -75,8 +73,8 @@ final class RaftPropertiesFactory {
     }
 
     /**
-     * A single member elects itself immediately and then stays idle. With peers, a dead leader must
-     * be detected well within two seconds.
+     * Sets the election timeouts: long for a single member, which never loses its leader, and
+     * otherwise short enough to detect a dead leader within two seconds.
      */
     private static void elections(RaftProperties properties, boolean singleMember) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(singleMember ? 20_000 : 800));

@@ -116,8 +116,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
             this.raft = new RaftGroupView(server.getDivision(group));
             diskSpace.attach(raft);
             this.addresses = new PeerAddressUpdater(server);
-            // Includes uncommitted changes, because a member that just changed its peer URL is
-            // reachable only there.
+            // Use uncommitted addresses too: a member that just changed its peer URL is reachable
+            // only at the new one.
             addresses.update(raft.addressablePeers());
             var handler = new PeerCallHandler(new PeerHandlerDependencies());
             this.leaderClient = new LeaderClient(raft, peers, handler);
@@ -184,7 +184,6 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return appender.appendAsLeader(entry);
     }
 
-    /** A single member has already applied everything that was acknowledged. */
     @Override
     public void barrier() {
         barrier.await(deadline());
@@ -204,7 +203,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     @Override
     public void snapshot() {
         var written = snapshots.request();
-        // Runs even while writes are rejected, because a snapshot frees disk space.
+        // An empty entry triggers the snapshot. It skips the disk space check, because a snapshot
+        // frees space.
         appender.propose(new byte[0]);
         try {
             written.join();
@@ -218,7 +218,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return raft.commitIndex();
     }
 
-    /** A new leader is reported once it has applied the entries of earlier leaders. */
+    /**
+     * Returns the leader's ID. A new leader reports 0 until it has applied the entries of earlier
+     * leaders.
+     */
     @Override
     public long leader() {
         var leader = raft.leader();
@@ -268,7 +271,10 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return snapshots.hasNewEntries();
     }
 
-    /** A leader transfers leadership first, so that clients notice no gap. */
+    /**
+     * Stops the log. A leader transfers leadership first, so that clients need not wait for an
+     * election.
+     */
     @Override
     public void close() {
         if (closed) {
@@ -354,13 +360,19 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    /** Updates the metadata backup first: it must not be older than the rest of the log. */
+    /**
+     * Purges the log, after updating the metadata backup so that it is not older than the remaining
+     * entries.
+     */
     private void purge() throws IOException {
         adapter.backUpMetadata(true);
         calls.purge();
     }
 
-    /** Ratis keeps a leader that cannot write. Only a single member stays, to serve reads. */
+    /**
+     * Leaves the Raft group after a log failure, because Ratis would keep a leader that cannot
+     * write. A single member stays to serve reads.
+     */
     private void stopParticipating() {
         if (!raft.isSingleMember()) {
             threads.close(raft.division());

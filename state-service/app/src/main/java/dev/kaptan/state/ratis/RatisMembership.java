@@ -27,7 +27,9 @@ final class RatisMembership implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembership.class);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Bounded because a removed member may never learn of its removal. */
+    /**
+     * Limits the wait for a change to be applied locally; a removed member may never receive it.
+     */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
     private final LeaderClient leaderClient;

@@ -30,7 +30,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(RatisStateMachineAdapter.class);
 
-    /** If the process is killed, the backed-up applied index can be this much out of date. */
+    /** The interval between backups of the applied index. */
     private static final long BACKUP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final CompletableFuture<Message> DONE =
@@ -81,7 +81,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
             throws IOException {
         super.initialize(server, group, raftStorage);
-        // Snapshot installation would loop unless the state machine moves to RUNNING itself.
+        // Move to RUNNING explicitly; otherwise Ratis would install snapshots in an endless loop.
         getLifeCycle()
                 .startAndTransition(() -> {
                     var directory = raftStorage.getStorageDir();
@@ -131,8 +131,8 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         advanceTerm(position.getTerm());
         var response = host.apply(entry.getLogData().toByteArray());
         updateLastAppliedTermIndex(position);
-        // Advance before responding, so that a client with a response always finds its entry
-        // applied.
+        // Advance the applied index before responding, so that it always covers acknowledged
+        // writes.
         indexTracker.advance(position.getIndex());
         proposals.onApplied(entry.getClientId(), entry.getCallId(), response);
         backUpMetadataIfDue();

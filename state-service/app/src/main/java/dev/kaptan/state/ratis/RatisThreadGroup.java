@@ -106,7 +106,7 @@ final class RatisThreadGroup {
             if (!awaitCondition(() -> !log.isOpened())) {
                 return;
             }
-            // The log reports itself closed shortly before its writer is notified.
+            // Wait briefly: the log reports itself closed just before it tells its writer to stop.
             Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             return;
@@ -116,7 +116,7 @@ final class RatisThreadGroup {
                 .forEach(Thread::interrupt);
     }
 
-    /** Waits no longer than {@link #TIMEOUT}. */
+    /** Polls the condition for at most {@link #TIMEOUT} and returns whether it became true. */
     private static boolean awaitCondition(BooleanSupplier condition) throws InterruptedException {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {

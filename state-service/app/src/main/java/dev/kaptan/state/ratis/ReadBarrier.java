@@ -17,8 +17,8 @@ final class ReadBarrier {
     private static final byte[] EMPTY_PAYLOAD = {};
 
     /**
-     * Longer than a leader may take to confirm its quorum. A leader that never responds has been
-     * replaced by then, and the next attempt goes to its successor.
+     * The timeout of a read index request. Exceeds the leader's quorum check, so an unresponsive
+     * leader has been replaced before the retry.
      */
     private static final Duration LEADER_CALL_TIMEOUT = ReadIndex.TIMEOUT.plusMillis(500);
 
@@ -50,7 +50,10 @@ final class ReadBarrier {
         this.readIndexFromLeader = CoalescedCall.ofAsync(this::requestReadIndex);
     }
 
-    /** Returns the leader's own read index call, which also serves requests from followers. */
+    /**
+     * Returns the shared call that determines the read index on the leader, for local and follower
+     * reads.
+     */
     CoalescedCall<Long> readIndexAsLeader() {
         return readIndexAsLeader;
     }

@@ -61,7 +61,7 @@ final class ReadIndex {
         var majority = new CompletableFuture<Void>();
         var others = raft.otherVoters();
         if (others.isEmpty()) {
-            // The membership changed between the two reads of it.
+            // The other voters were removed after the quorum check above.
             return CompletableFuture.failedFuture(ReplicatedLogException.timeout(null));
         }
         var silent = new AtomicInteger(others.size());

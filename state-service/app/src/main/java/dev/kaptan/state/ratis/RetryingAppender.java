@@ -79,7 +79,7 @@ final class RetryingAppender<R> {
         return propose(entry, Deadline.in(timeout));
     }
 
-    /** Checks the log before the disk: if this log has stopped, another member may have space. */
+    /** Checks for a stopped log first, because clients can retry that error on another member. */
     private void requireWritable() {
         requireOperational.run();
         diskSpace.requireSpace();

@@ -50,7 +50,7 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
         return internalEntry(REMOVE, peer).toByteArray();
     }
 
-    /** The result is empty for an internal log entry. */
+    /** Applies an entry. The result's value is null for an internal entry. */
     @Override
     public Proposal.ApplyResult<R> apply(byte[] entry) {
         if (entry.length == 0 || entry[0] != INTERNAL_TAG) {

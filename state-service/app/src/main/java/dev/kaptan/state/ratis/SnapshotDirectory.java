@@ -131,8 +131,8 @@ final class SnapshotDirectory {
     }
 
     /**
-     * If one digest is unreadable, Ratis treats the directory as having no snapshots and would
-     * start empty.
+     * Rewrites a wrong MD5 file of the snapshot in use and deletes unreadable ones. One unreadable
+     * MD5 file would make Ratis ignore all snapshots.
      */
     private static void repairDigests(
             SnapshotCandidate used, MD5Hash hash, List<SnapshotCandidate> all) throws IOException {

@@ -84,7 +84,8 @@ final class SnapshotFile {
     }
 
     /**
-     * Like {@link MD5FileUtil#computeMd5ForFile}, which would leave the whole file memory-mapped.
+     * Computes the file's MD5. {@link MD5FileUtil#computeMd5ForFile} would leave the whole file
+     * memory-mapped.
      */
     private static MD5Hash digest(Path file) {
         var digest = MD5FileUtil.newMD5();

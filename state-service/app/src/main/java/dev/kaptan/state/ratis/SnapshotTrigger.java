@@ -143,7 +143,10 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         complete(demand, failure);
     }
 
-    /** Catches everything, so that the caller gets a result and later snapshots are still taken. */
+    /**
+     * Writes a snapshot and returns any failure instead of throwing it, so that later snapshots are
+     * still taken.
+     */
     private @Nullable ReplicatedLogException tryToWrite(
             FrozenState frozen, TermIndex covered, SnapshotDirectory snapshots, LogPurger purge) {
         try {

@@ -17,7 +17,9 @@ final class StaleUrlLeaderTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleUrlLeaderTransfer.class);
 
-    /** Long enough for the member to connect to itself. */
+    /**
+     * The interval between reachability checks; long enough for the member to connect to itself.
+     */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final RaftGroupView raft;
@@ -36,7 +38,10 @@ final class StaleUrlLeaderTransfer {
         this.address = address;
     }
 
-    /** Blocks while this member is the leader and is unreachable at its advertised address. */
+    /**
+     * Tries to transfer leadership for as long as this member is the leader and unreachable at its
+     * advertised address.
+     */
     void run() throws InterruptedException {
         for (boolean first = true; raft.isLeaderReady() && raft.isAlive(); first = false) {
             var expected = raft.addressOf(raft.self());

@@ -28,8 +28,8 @@ final class CommandQueue {
     private static final int SLOTS = 2;
 
     /**
-     * Well below the log's limit of 4 MiB per entry, leaving space for one command of the maximum
-     * size.
+     * The target size of a batch. Leaves space for one more maximum-size command within the log's 4
+     * MiB entry limit.
      */
     private static final int BATCH_BYTES = 1 << 20;
 
@@ -100,7 +100,10 @@ final class CommandQueue {
         submitted.whenComplete((outcomes, failure) -> onBatchComplete(batch, begin, submitted));
     }
 
-    /** The apply thread completes only a single command, and only if no others are waiting. */
+    /**
+     * Frees the slot and completes the batch: on the apply thread for a lone command with an empty
+     * queue, otherwise on the executor.
+     */
     private void onBatchComplete(
             List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
         if (batch.size() == 1 && queue.isEmpty()) {
@@ -125,7 +128,7 @@ final class CommandQueue {
         }
     }
 
-    /** Runs the work on this thread if the store is closing, so that no caller waits forever. */
+    /** Runs the work on the executor, or on this thread if the executor has shut down. */
     private void runOnExecutor(Runnable work) {
         try {
             executor.execute(work);

@@ -77,8 +77,8 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
         var outcomes = new ArrayList<CommandOutcome>(commands.size());
         for (var command : commands) {
             if (command.unwrap() instanceof StoreCommand.Compact) {
-                // Notify first; otherwise watches could not tell whether the compacted revisions
-                // affect them.
+                // Notify listeners of new revisions before compacting them, so that watches can
+                // still match their events.
                 notifyApplied();
             }
             var outcome = execute(command);

@@ -13,11 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Registers watches. For every applied revision it marks the affected watches and signals their
- * subscribers; the events stay in the store's history.
+ * Registers watches and, for every applied revision, marks the affected ones as pending and signals
+ * their subscribers. The events stay in the store's history.
  *
- * <p>Invariant, under the lock: every unread event of a watch up to {@code published} is at or
- * after its mark.
+ * <p>Invariant, under the lock: up to {@code published}, a watch has no unread event before its
+ * pending revision.
  */
 public final class WatchHub implements StoreStateMachine.ApplyListener {
 

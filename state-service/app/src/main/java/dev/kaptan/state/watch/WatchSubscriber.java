@@ -87,7 +87,8 @@ public final class WatchSubscriber implements AutoCloseable {
     }
 
     /**
-     * Marks the watch and returns whether it just became pending. Called with the hub's lock held.
+     * Marks the revision as pending and returns whether the watch had none before. Called with the
+     * hub's lock held.
      */
     boolean mark(RangeWatch watch, long revision) {
         if (!watch.includes(revision)) {

@@ -6,7 +6,7 @@ import org.springframework.data.repository.Repository;
 
 import java.util.List;
 
-/** Repository of the commands that instances receive as they follow the log. */
+/** Repository of the commands that are broadcast to all instances. */
 interface AnnouncementRepository
         extends Repository<AnnouncementRow, AnnouncementRow.AnnouncementId> {
 

@@ -13,7 +13,8 @@ import java.util.Properties;
 final class DatabaseConnections {
 
     /**
-     * An append, a barrier, a catch-up, renewals, an expiry and a sweep may run at the same time.
+     * One connection each for appends, read barriers, catch-ups, lease renewals, lease expiry and
+     * row cleanup.
      */
     private static final int POOL_SIZE = 6;
 

@@ -29,7 +29,8 @@ final class DatabaseRetry {
     }
 
     /**
-     * Runs the work with retries. It must have had no effect when it throws a database exception.
+     * Runs the work with retries. An attempt that throws a database exception must have had no
+     * effect.
      */
     <T> T withRetries(Supplier<T> work) {
         long deadline = System.nanoTime() + timeout.toNanos();

@@ -111,7 +111,7 @@ final class InMemoryReplica {
         return samePast && newest.compacted() <= applied.revision();
     }
 
-    /** An instance that has just started has missed no announcements. */
+    /** Returns the announcements after the applied entry; none during the initial load. */
     private List<byte[]> pendingAnnouncements() {
         return applied.index() < 0
                 ? List.of()

@@ -102,8 +102,8 @@ final class InstanceRegistration implements AutoCloseable {
     }
 
     /**
-     * A database crash under the previous leader may have lost renewals. All leases are renewed so
-     * that none expires early.
+     * Becomes the leader and renews all leases, because a database crash may have lost earlier
+     * renewals.
      */
     private void becomeLeader() {
         isLeader = true;

@@ -21,7 +21,7 @@ final class InstanceSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSession.class);
 
-    /** Long enough for the session of a killed instance with the same name to end. */
+    /** How long to wait for the name's lock, which a killed instance's session may still hold. */
     private static final Duration NAME_CLAIM_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(100);

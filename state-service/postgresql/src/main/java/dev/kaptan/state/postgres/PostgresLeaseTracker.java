@@ -20,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks lease expiry in a table column, using the database's clock. Any instance can renew a
- * lease, and the leader expires it. Concurrent keep-alives share one statement. A keep-alive soon
- * after the previous one for the same lease is skipped, and every lease is extended by that
- * interval to compensate.
+ * lease, and the leader expires it. Concurrent keep-alives share one statement. Keep-alives within
+ * {@link #SLACK} of the last renewal are skipped, and expiry is delayed by as much.
  */
 final class PostgresLeaseTracker implements LeaseTracker {
 
@@ -31,7 +30,7 @@ final class PostgresLeaseTracker implements LeaseTracker {
     /** The fraction of a lease's TTL, capped at one second, by which its expiry may be late. */
     private static final double SLACK = 0.1;
 
-    /** Below this many leases, pruning is not worth a scan. */
+    /** Renewal times are not pruned while there are fewer than about this many. */
     private static final int CLEANUP_THRESHOLD = 1_000;
 
     private final LeaseRepository rows;
@@ -98,7 +97,10 @@ final class PostgresLeaseTracker implements LeaseTracker {
         return replica.leases();
     }
 
-    /** Catches up on a miss, because another instance may have just granted the lease. */
+    /**
+     * Returns a lease's TTL. Catches up if the lease is unknown, because another instance may have
+     * just granted it.
+     */
     private @Nullable Long ttl(long id) {
         var known = replica.leaseTtlSeconds(id);
         if (known == null) {

@@ -78,7 +78,10 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return CompletableFuture.supplyAsync(() -> append(entry), Thread::startVirtualThread);
     }
 
-    /** Every write acknowledged by any instance is committed, so the newest entry covers it. */
+    /**
+     * Catches up with the newest committed entry, which covers every write that any instance
+     * acknowledged.
+     */
     @Override
     public void barrier() {
         retry.withRetries(() -> {
@@ -86,7 +89,8 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
             if (seen.index() != replica.appliedIndex()) {
                 replicaLock.lock();
                 try {
-                    // An append by this instance may have published it while waiting for the lock.
+                    // Check again: a local append may have caught up while this thread waited for
+                    // the lock.
                     if (seen.index() != replica.appliedIndex()) {
                         catchUp();
                     }

@@ -10,7 +10,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 
 import java.io.IOException;
 
-/** Selected by {@code kaptan.state.engine=postgresql}. */
+/**
+ * The plugin for the PostgreSQL storage engine, selected by {@code kaptan.state.engine=postgresql}.
+ */
 public final class PostgresPlugin implements StorageEnginePlugin {
 
     @Override

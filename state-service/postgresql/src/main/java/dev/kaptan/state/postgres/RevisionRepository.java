@@ -15,10 +15,7 @@ interface RevisionRepository extends Repository<RevisionRow, RevisionRow.Revisio
                     + " ORDER BY revision, ordinal")
     Stream<RevisionRow> between(long after, long upTo);
 
-    /**
-     * Deletes the rows superseded by revisions in ({@code after}, {@code upTo}], and deletions
-     * before {@code upTo}.
-     */
+    /** Deletes the rows superseded by revisions in ({@code after}, {@code upTo}]. */
     @Modifying
     @Query(
             """

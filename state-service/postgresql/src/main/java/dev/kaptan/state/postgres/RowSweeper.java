@@ -9,7 +9,7 @@ final class RowSweeper {
     /** The number of revisions swept per transaction. */
     private static final int REVISIONS_PER_STEP = 2_000;
 
-    /** An instance that is further behind reloads everything. */
+    /** The number of log entries kept. An instance that lags further reloads the whole store. */
     private static final int KEPT_ENTRIES = 10_000;
 
     private final PostgresDatabase database;

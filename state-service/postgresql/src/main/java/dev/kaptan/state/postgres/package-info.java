@@ -1,6 +1,6 @@
 /**
- * The PostgreSQL storage engine: an append-only table of revisions, replicated by the in-memory
- * store. Spring Data is confined to this package. Several instances share one database and
+ * The PostgreSQL storage engine: an append-only table of revisions, with an in-memory copy in each
+ * instance. Spring Data is confined to this package. Several instances share one database and
  * communicate only through it.
  */
 @NullMarked

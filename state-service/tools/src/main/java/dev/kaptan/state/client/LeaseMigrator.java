@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class LeaseMigrator {
 
-    /** A key's lease may expire between two calls, in which case the key is about to be deleted. */
+    /** The TTL granted for a lease that has expired in the source since its keys were read. */
     private static final long MIN_TTL_SECONDS = 1;
 
     private final MigrationStore source;

@@ -29,7 +29,9 @@ import java.util.stream.Collectors;
 /** Holds the gRPC channels to a store's members for the duration of one command. */
 public final class StoreClient implements AutoCloseable {
 
-    /** Long enough for a handshake between two freshly started processes on a busy host. */
+    /**
+     * The status request timeout; allows for a TLS handshake between new processes on a busy host.
+     */
     static final long STATUS_TIMEOUT_SECONDS = 15;
 
     private final StoreEndpoints endpoints;

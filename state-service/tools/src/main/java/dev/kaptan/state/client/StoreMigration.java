@@ -72,8 +72,8 @@ public record StoreMigration(
     }
 
     /**
-     * Two stores can share a cluster ID, because both etcd and Kaptan derive it from settings.
-     * Writing a marker key to one of them tells them apart.
+     * Fails if source and target are the same cluster. Distinct clusters can share an ID, so equal
+     * IDs are checked by writing a marker key.
      */
     private void requireDifferent(MigrationStore source, MigrationStore target) {
         if (source.clusterId() == target.clusterId() && isSameCluster(source, target)) {

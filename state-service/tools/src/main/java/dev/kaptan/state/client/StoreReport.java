@@ -126,7 +126,7 @@ public record StoreReport(List<MemberReport> members) {
                 .toList();
     }
 
-    /** Returns null without a quorum, because etcd serves this request through its log. */
+    /** Returns the active alarms, or null if the request fails, as it does without a quorum. */
     private static @Nullable List<AlarmMember> alarms(Channel channel) {
         var every = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
         try {

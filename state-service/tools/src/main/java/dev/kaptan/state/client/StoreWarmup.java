@@ -11,7 +11,7 @@ import dev.kaptan.etcd.api.TxnRequest;
 
 import java.io.IOException;
 
-/** Sends the calls that a gateway would send, to train the store's JVM class cache. */
+/** Sends typical API server requests to a store, to train the JVM's AOT class cache. */
 public final class StoreWarmup {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("/registry/exercise");

@@ -104,7 +104,7 @@ public record StagedDirectories(Path parent, List<String> names) {
                 .toList();
     }
 
-    /** A running member holds the lock in its directory. */
+    /** Fails if a running member holds the directory's lock file. */
     private static void requireUnused(Path directory) throws IOException {
         var lock = directory.resolve("lock");
         if (!Files.exists(lock)) {

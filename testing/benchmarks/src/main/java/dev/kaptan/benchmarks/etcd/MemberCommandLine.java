@@ -44,7 +44,7 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
                         "--listen-peer-urls=" + peer,
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=" + cluster,
-                        // kube-apiserver requests a compaction every five minutes.
+                        // Match kube-apiserver's compaction interval.
                         "--auto-compaction-retention=5m",
                         "--log-level=error"));
     }

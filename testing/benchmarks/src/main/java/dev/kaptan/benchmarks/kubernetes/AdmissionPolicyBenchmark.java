@@ -112,7 +112,7 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                 false);
     }
 
-    /** Policies are read from a cache, which sees new ones after a short delay. */
+    /** Checks that the policies are enforced, by sending a Pod that violates one. */
     private static void requireRejection(ApiServer server) {
         server.serve(request("GET", GROUP + "validatingadmissionpolicybindings", "", false));
         try {

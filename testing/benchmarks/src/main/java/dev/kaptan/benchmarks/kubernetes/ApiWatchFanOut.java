@@ -66,7 +66,7 @@ final class ApiWatchFanOut {
                 events.incrementAndGet();
             }
         } catch (IOException closed) {
-            // The benchmark is over.
+            // The stream was closed at the end of the benchmark.
         }
     }
 

@@ -61,7 +61,7 @@ public final class IdleJobsBenchmark implements Benchmark {
         return report;
     }
 
-    /** The CronJob is due once a year. */
+    /** Creates a Job, and a CronJob that is due once a year. */
     private static void create(
             RawApiClient api, BenchmarkNamespace benchmarkNamespace, int number) {
         var job =

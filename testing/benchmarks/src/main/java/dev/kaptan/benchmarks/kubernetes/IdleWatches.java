@@ -52,7 +52,7 @@ final class IdleWatches implements AutoCloseable {
     private Socket send(String method, String query, String rest) throws IOException {
         var socket = factory.createSocket(server.getHost(), server.getPort());
         sockets.add(socket);
-        // Otherwise the request waits 40 ms for the ACK of the last handshake message.
+        // Avoid Nagle's 40 ms wait for the ACK of the last handshake message.
         socket.setTcpNoDelay(true);
         var request =
                 "%s %s%s HTTP/1.1\r\nHost: %s\r\n%s"

@@ -55,7 +55,10 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
         return report;
     }
 
-    /** The server reads the authentication file only at startup. */
+    /**
+     * Fails unless the server's authentication file lists the issuer. Writes the file if it is
+     * missing; the server must then be restarted.
+     */
     private static void requireIssuerConfigured(Path data, int port) throws IOException {
         Path file = data.resolve("authentication.yaml");
         String issuer = FakeOidcProvider.issuer(port);

@@ -22,7 +22,7 @@ import java.util.List;
         description = "Cost of encryption, Secrets compared with ConfigMaps of 1 KB")
 public final class SecretEncryptionBenchmark implements Benchmark {
 
-    /** Valid base64, as Secrets require. */
+    /** The 1 KiB value; valid base64, as Secrets require. */
     private static final String PAYLOAD = "eHh4".repeat(256);
 
     @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -61,7 +61,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
                 double[] cpu = new double[kinds.size()];
                 for (int round = 0; round < rounds; round++) {
                     for (int turn = 0; turn < kinds.size(); turn++) {
-                        // alternate so that neither is always first
+                        // Alternate the order so that neither kind always runs first.
                         int kind = (turn + round) % kinds.size();
                         var requested = kinds.get(kind).operation(verb, round);
                         double before = server.cpuSeconds();

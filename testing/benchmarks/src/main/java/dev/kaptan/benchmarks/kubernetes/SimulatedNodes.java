@@ -54,7 +54,7 @@ final class SimulatedNodes implements AutoCloseable {
         return "benchmark-" + number;
     }
 
-    /** The same capacity as kwok's nodes: 32 cores, 256 GiB, 110 Pods. */
+    /** Returns a Node status with the capacity of kwok's nodes: 32 cores, 256 GiB, 110 Pods. */
     private static String status() {
         var capacity = "{\"cpu\":\"32\",\"memory\":\"256Gi\",\"pods\":\"110\"}";
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();

@@ -67,7 +67,7 @@ final class DnsClients implements AutoCloseable {
                     return;
                 }
             } catch (IOException notYet) {
-                // the server is still starting
+                // The server is still starting.
             }
             Thread.sleep(100);
         }

@@ -72,7 +72,7 @@ final class FakeServiceApiServer implements AutoCloseable {
         }
     }
 
-    /** Starts with a bookmark, which also flushes the headers. */
+    /** Serves a watch. Sends a bookmark first, to flush the response headers. */
     private void watch(HttpExchange exchange) throws IOException {
         exchange.sendResponseHeaders(200, 0);
         var body = exchange.getResponseBody();
@@ -87,7 +87,7 @@ final class FakeServiceApiServer implements AutoCloseable {
         }
     }
 
-    /** Notifies all watchers that a different Pod is now a Service's first endpoint. */
+    /** Replaces a Service's first endpoint and notifies the EndpointSlice watchers. */
     void replaceEndpoint(int service, String address) throws IOException {
         var slice = SampleServices.slice(service, address, ++version);
         for (var watch : sliceWatches) {

@@ -41,7 +41,7 @@ final class HttpLoadClients implements AutoCloseable {
         }
     }
 
-    /** Retries, because the server may still be starting. */
+    /** Connects with retries, because the server may still be starting. */
     private static Socket connect(int port) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record HttpServerProcess(String name, Process process, int port, double idleMegabytes)
         implements AutoCloseable {
 
-    /** The configuration of Debian's package, without the parts that need its directories. */
+    /** Debian's default nginx configuration, without the parts that need system directories. */
     private static final String NGINX =
             """
             daemon off;

@@ -14,7 +14,7 @@ public final class IngressProxyProcess {
 
     static final String STARTED = "the process has started";
 
-    /** The prefix of the port on standard output, which may also contain log lines. */
+    /** The prefix of the output line that reports the port. */
     static final String READY = "listening on port ";
 
     private IngressProxyProcess() {}

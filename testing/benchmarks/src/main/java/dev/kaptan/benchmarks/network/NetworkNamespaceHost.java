@@ -111,7 +111,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
         }
     }
 
-    /** Does nothing, because the paths would be those of the real host. */
+    /** Does nothing, because it would change the real host's kernel settings. */
     @Override
     public void setKernelFlag(Path file, boolean on) {}
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 /** Runs a node's DNS server standalone. Exits when its standard input is closed. */
 public final class NodeDnsProcess {
 
-    /** The prefix of the port on standard output, which may also contain log lines. */
+    /** The prefix of the output line that reports the port. */
     static final String READY = "listening on port ";
 
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);

@@ -36,7 +36,7 @@ public final class PodTrafficServer {
                 output.write(next);
             }
         } catch (IOException left) {
-            // the client has finished
+            // The client disconnected.
         }
     }
 }

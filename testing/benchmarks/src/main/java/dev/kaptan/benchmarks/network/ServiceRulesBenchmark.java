@@ -24,7 +24,9 @@ import java.util.concurrent.TimeUnit;
                         + " as root")
 public final class ServiceRulesBenchmark implements Benchmark {
 
-    /** Longer than a change takes, so that each gets its own transaction. */
+    /**
+     * The pause between endpoint changes, long enough that each gets its own nftables transaction.
+     */
     private static final long PAUSE_MILLIS = 30;
 
     @Option(names = "--rounds")

@@ -26,7 +26,10 @@ public final class CommandBenchmark implements Benchmark {
     @Option(names = "--rounds")
     private int rounds = 15;
 
-    /** One build's times in seconds: {@code status}, and what it adds to a plain kubectl. */
+    /**
+     * The duration of {@code kaptan status} and the overhead of {@code kaptan kubectl} over
+     * kubectl, in seconds.
+     */
     private record Round(double status, double kubectlOverhead) {}
 
     @Override

@@ -136,8 +136,8 @@ final class SchedulingRound {
     }
 
     /**
-     * The same capacity as kwok's nodes: 32 cores, 256 GiB, 110 Pods. Changing a label makes the
-     * update relevant to the scheduler.
+     * Returns a Node with kwok's capacity: 32 cores, 256 GiB, 110 Pods. The generation label makes
+     * each update relevant to the scheduler.
      */
     private NodeDescription node(int number, int generation) {
         String name = "node-" + number;

@@ -65,7 +65,7 @@ final class WatchLatencyMeasurement {
         }
     }
 
-    /** The first event is the object as it was created. */
+    /** Returns the arrival time of each event, starting with the initial ADDED event. */
     private long[] watch(RawHttpConnection connection) throws IOException {
         var times = new long[changes + 1];
         var events = new AtomicInteger();

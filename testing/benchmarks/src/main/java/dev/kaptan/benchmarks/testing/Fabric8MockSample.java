@@ -5,7 +5,10 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 
 import org.junit.jupiter.api.Test;
 
-/** The same sample test on fabric8's mock API server, which stores objects but runs nothing. */
+/**
+ * The equivalent of {@link KaptanJunitSample} on fabric8's mock API server, which stores objects
+ * but runs nothing.
+ */
 @EnableKubernetesMockClient(crud = true)
 class Fabric8MockSample {
     @SuppressWarnings("NullAway.Init") // injected by the extension

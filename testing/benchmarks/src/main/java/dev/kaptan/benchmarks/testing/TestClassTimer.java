@@ -55,7 +55,7 @@ final class TestClassTimer {
         System.exit(0);
     }
 
-    /** Runs first so that JUnit's own startup is not measured. */
+    /** An empty test that runs first, so that JUnit's own startup is not measured. */
     static final class JunitWarmup {
         @Test
         void starts() {}
@@ -116,7 +116,10 @@ final class TestClassTimer {
                 .build();
     }
 
-    /** Prints this class's timings. Call it once the Deployment is as ready as it can get. */
+    /**
+     * Prints the test class's timings. Call this once the Deployment is ready or, on a mock,
+     * created.
+     */
     void printTimings() {
         var ready = TimeSample.now();
         System.gc();

@@ -12,7 +12,10 @@ final class CompactionBounds {
 
     private CompactionBounds() {}
 
-    /** Requests sent after {@code time} must not read below this revision. */
+    /**
+     * Returns the highest compaction acknowledged before {@code time}. Later reads below it must
+     * fail.
+     */
     static long acknowledged(OperationHistory history, long time) {
         return history.calls().stream()
                 .filter(call -> call.end() < time)
@@ -21,9 +24,7 @@ final class CompactionBounds {
                 .reduce(history.before().compacted(), Math::max);
     }
 
-    /**
-     * Requests that completed by {@code time} may find everything below this revision compacted.
-     */
+    /** Returns the highest compaction that may have taken effect by {@code time}. */
     static long possible(OperationHistory history, long time) {
         return Stream.concat(history.pending().stream(), history.calls().stream())
                 .filter(call -> call.start() <= time)

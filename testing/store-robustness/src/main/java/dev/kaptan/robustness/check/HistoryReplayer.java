@@ -89,7 +89,10 @@ final class HistoryReplayer {
         append(left.after(seen), restorePrevious(before, seen));
     }
 
-    /** A revoke response does not say whether keys were deleted, so the state is used to decide. */
+    /**
+     * Returns the lease revocation that produced the revision, if any. Uses the state, because
+     * responses do not report deleted keys.
+     */
     private @Nullable RecordedCall findRevocation(long revision, ModelState before) {
         for (var call : revokes.getOrDefault(revision, List.of())) {
             var seen = observedRevisions.changes(revision);

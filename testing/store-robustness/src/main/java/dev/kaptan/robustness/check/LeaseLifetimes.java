@@ -94,7 +94,10 @@ final class LeaseLifetimes {
                 instanceof CallOutcome.Succeeded(var revision, ModelResponse.LeaseGranted done);
     }
 
-    /** The renewal happened after the call began, so the lease lives at least one TTL from then. */
+    /**
+     * Returns the time until which a grant or renewal guarantees the lease: the call's start plus
+     * the TTL.
+     */
     private static long aliveUntil(RecordedCall call) {
         if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var modelResponse)) {
             return switch (modelResponse) {

@@ -66,7 +66,7 @@ final class ObservedRevisions {
         }
     }
 
-    /** Observing a revision implies that all earlier ones exist. */
+    /** Gives each revision the earliest time at which it or a later one was observed. */
     private void propagateFirstSeen() {
         long earliest = Long.MAX_VALUE;
         for (var seen : firstSeen.descendingMap().entrySet()) {
@@ -75,7 +75,7 @@ final class ObservedRevisions {
         }
     }
 
-    /** If watches disagree, the longer list wins and the shorter one is reported as partial. */
+    /** Groups events by revision. If watches disagree, keeps the longer list. */
     private void mergeEvents(List<ModelEvent> events) {
         var byRevision =
                 events.stream()

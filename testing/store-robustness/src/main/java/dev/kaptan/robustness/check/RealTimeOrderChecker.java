@@ -82,7 +82,8 @@ final class RealTimeOrderChecker {
             return;
         }
         switch (call.request()) {
-            // Serializable reads may be stale, but whatever they returned must have existed.
+            // Keep-alives are not ordered. A serializable read may be stale, so only its end time
+            // constrains it.
             case ModelRequest.LeaseKeepAlive keepAlive -> {}
             case ModelRequest.Get get when get.serializable() ->
                     points.add(

@@ -124,7 +124,7 @@ final class ResponseChecker {
         long floor = CompactionBounds.possible(history, call.end());
         return switch (call.request()) {
             case ModelRequest.Get get -> get.revision() != 0 && get.revision() < floor;
-            // Ignores the rejected request itself.
+            // Compacting at or below the compacted revision also fails.
             case ModelRequest.Compact(long revision) -> revision <= floor;
             default -> false;
         };

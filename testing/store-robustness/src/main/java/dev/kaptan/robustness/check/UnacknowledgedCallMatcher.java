@@ -79,9 +79,9 @@ final class UnacknowledgedCallMatcher {
     }
 
     /**
-     * Registers the changes of an unexplained revision.
+     * Records the unacknowledged calls that may have produced a revision.
      *
-     * @return the expired lease, if nothing else explains them
+     * @return the lease if only its expiry explains the revision, otherwise null
      */
     @Nullable Long explain(long revision, ModelState before, List<ModelEvent> changes) {
         var calls =

@@ -137,7 +137,9 @@ final class WatchChecker {
                 .toList();
     }
 
-    /** Compaction removes the previous values of changes. */
+    /**
+     * Compares event lists, accepting missing previous values at revisions that may be compacted.
+     */
     private boolean sameApartFromCompacted(
             long at, List<ModelEvent> actual, List<ModelEvent> expected) {
         if (actual.equals(expected)) {

@@ -284,7 +284,7 @@ public final class ClusterMember implements AutoCloseable {
             }
             var running = process;
             if (running != null) {
-                // This also works on a paused process.
+                // SIGKILL also ends a paused process.
                 running.destroyForcibly().waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {

@@ -26,7 +26,7 @@ final class LoopbackDisk implements AutoCloseable {
     private static final int THAWED_MILLIS = 40;
     private static final int PAGE = 4096;
 
-    /** Reserved for the file system's own metadata. */
+    /** The bytes left out of fallocate for the file system's own metadata. */
     private static final long MARGIN = 1 << 20;
 
     private final Path image;
@@ -98,8 +98,8 @@ final class LoopbackDisk implements AutoCloseable {
     }
 
     /**
-     * Always ends with the disk thawed, because processes waiting on a frozen disk cannot be
-     * killed.
+     * Freezes and thaws the disk repeatedly. Ends thawed, because processes blocked on a frozen
+     * disk cannot be killed.
      */
     private void throttle() {
         try {

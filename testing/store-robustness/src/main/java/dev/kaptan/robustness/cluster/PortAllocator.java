@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Allocates loopback ports, either consecutively from a range or from any free ones. */
 public final class PortAllocator {
 
-    /** Below Linux's ephemeral port range. */
+    /** The start of the port range, which lies below Linux's ephemeral ports. */
     private static final int FIRST = 22_000;
 
     private static final int COUNT = 8_000;
 
-    /** Starts at a random offset in each JVM. */
+    /** The offset of the next port to try; starts at a random value in each JVM. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 

@@ -113,8 +113,7 @@ final class TcpProxy implements AutoCloseable {
                 network.awaitDelivery(from, to);
                 out.getOutputStream().write(buffer, 0, length);
             }
-            // Closing a connection also conveys information, so it must not cross a cut link
-            // either.
+            // Hold back the connection close, too, while the link is cut.
             network.awaitDelivery(from, to);
         } catch (IOException | InterruptedException broken) {
             // Both directions are closed below.
@@ -127,7 +126,7 @@ final class TcpProxy implements AutoCloseable {
         try {
             socket.close();
         } catch (SocketException alreadyBroken) {
-            // Nothing is left to close.
+            // The socket is already broken.
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

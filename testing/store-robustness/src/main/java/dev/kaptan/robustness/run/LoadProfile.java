@@ -24,7 +24,9 @@ public record LoadProfile(int clients, Duration pause, int watchers, Duration ti
         }
     }
 
-    /** Enough load for conflicts on every key, yet light enough for two cores. */
+    /**
+     * Returns the default load: enough for conflicts on every key, yet light enough for two cores.
+     */
     public static LoadProfile defaults() {
         return new LoadProfile(8, Duration.ofMillis(30), 4, Duration.ofSeconds(20));
     }

@@ -137,7 +137,8 @@ final class RobustnessArguments {
     }
 
     /**
-     * Probes for disk support only if a selected fault needs it, since the probe takes a moment.
+     * Returns the faults that this setup supports. Runs the slow disk check only if a selected
+     * fault needs it.
      */
     private static Set<Fault> possible(
             EngineUnderTest engine, int members, boolean ownDatabase, @Nullable Set<Fault> desired)

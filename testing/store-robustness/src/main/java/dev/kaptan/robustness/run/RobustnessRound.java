@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /** One round: traffic with faults, then recovery, then the check of the history. */
 final class RobustnessRound {
 
-    /** Allows for slow JVM starts on a busy host. */
+    /** The time allowed for recovery, including slow JVM starts on a busy host. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -165,7 +165,10 @@ final class RobustnessRound {
         return new ResumingWatcher(watcher, span, sight, members, next, recorder, random.split());
     }
 
-    /** Writes through each member until it succeeds. After that, every call must succeed. */
+    /**
+     * Retries a write through each member until it succeeds. Reports the member as stuck on
+     * timeout.
+     */
     private void awaitWritable(String phase) throws InterruptedException {
         for (var member : cluster.members()) {
             long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();

@@ -3,7 +3,7 @@ package dev.kaptan.robustness.run;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/** Waits for threads and rethrows their errors. */
+/** Waits for a task and rethrows its failure. */
 final class TaskAwaiter {
 
     private TaskAwaiter() {}

@@ -100,7 +100,7 @@ final class RequestGenerator {
                 List.of(ModelRequest.Get.newest(KeySpan.one(key))));
     }
 
-    /** Returns a transaction that changes keys of different groups together. */
+    /** Returns a transaction that puts two keys, deletes a third and reads the key prefix. */
     private ModelRequest severalKeys() {
         return new ModelRequest.Txn(
                 List.of(),

@@ -155,8 +155,6 @@ public final class ResumingWatcher implements Runnable {
             }
         }
         recorder.observeRevision(next - 1);
-        // Only a progress notification proves completeness: more events of the same revision may
-        // follow.
         complete = next > goal;
         return complete;
     }

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class TrafficClient implements Runnable {
 
-    /** Longer than an election, so that most calls survive one. */
+    /** The call timeout; longer than an election, so that most calls survive one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration FAILURE_BACKOFF = Duration.ofMillis(150);

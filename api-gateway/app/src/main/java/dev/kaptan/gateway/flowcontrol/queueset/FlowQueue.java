@@ -25,7 +25,7 @@ final class FlowQueue {
         return serviceNanos;
     }
 
-    /** Ensures that an idle queue gains no advantage over busy ones. */
+    /** Advances an idle queue to the virtual time, so that it gains no advantage over busy ones. */
     void syncVirtualTime(long virtualTime) {
         if (load() == 0) {
             serviceNanos = Math.max(serviceNanos, virtualTime);

@@ -59,7 +59,8 @@ public final class AdmissionTrace {
     }
 
     /**
-     * Attributes everything the current plugin has done since the last call to a webhook or policy.
+     * Records the current plugin's changes since the last step as made by the named webhook or
+     * policy.
      */
     public static void attributeTo(String by, AdmissionRequest request) {
         AdmissionTrace trace = current();

@@ -32,7 +32,8 @@ final class DefaultClassResolver {
         if (classes == null) {
             return null;
         }
-        // Reads consistently, because manifests often contain a class together with its first user.
+        // Uses a consistent read, because the class is often created just before the object that
+        // uses it.
         return classes.cache().consistent().all(classes.prefix("")).stream()
                 .map(CachedObject::tree)
                 .filter(each ->

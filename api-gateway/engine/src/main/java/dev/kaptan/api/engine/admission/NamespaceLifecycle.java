@@ -26,7 +26,10 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static final Set<String> UNDELETABLE = Set.of("default", "kube-system", "kube-public");
 
-    /** Upstream's {@code forceLiveLookupTTL}: the time after which caches have seen a deletion. */
+    /**
+     * The time within which caches are assumed to see a deletion; upstream's {@code
+     * forceLiveLookupTTL}.
+     */
     private static final Duration CACHE_DELAY = Duration.ofSeconds(30);
 
     private final ServedResource namespaces;

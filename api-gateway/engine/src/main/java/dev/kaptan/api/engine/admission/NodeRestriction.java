@@ -66,7 +66,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     /**
-     * The authorizer sees neither the created object nor the individual objects of a
+     * Restricts a node to its own ResourceSlices. The authorizer cannot check this for create and
      * deletecollection.
      */
     private static void slice(AdmissionRequest request, String node) {
@@ -131,7 +131,9 @@ public final class NodeRestriction implements AdmissionPlugin {
                 String.join(", ", labels));
     }
 
-    /** Changing taints would let a node attract Pods, and adding an owner could get it deleted. */
+    /**
+     * Rejects a change to the field at {@code path}, such as a Node's taints or owner references.
+     */
     private static void requireSame(
             AdmissionRequest request,
             ObjectNode old,
@@ -190,8 +192,8 @@ public final class NodeRestriction implements AdmissionPlugin {
         String rejection = "node \"%s\" cannot update ";
         requireSame(
                 request, old, rejection + "labels through pod status", node, "metadata", "labels");
-        // These fields determine which claims the node may read (CVE-2025-4563). The messages are
-        // upstream's.
+        // Rejects changes to the fields that determine which ResourceClaims the node may read
+        // (CVE-2025-4563). The messages are upstream's.
         requireSame(
                 request,
                 old,
@@ -234,7 +236,9 @@ public final class NodeRestriction implements AdmissionPlugin {
         return stored.object();
     }
 
-    /** A kubelet creates mirror Pods for its static Pods, which may not reference API objects. */
+    /**
+     * Allows a kubelet to create only mirror Pods on its own node that reference no API objects.
+     */
     private void mirrorPod(AdmissionRequest request, ObjectNode pod, String node) {
         require(
                 Json.at(pod, "metadata", "annotations").has(MIRROR),

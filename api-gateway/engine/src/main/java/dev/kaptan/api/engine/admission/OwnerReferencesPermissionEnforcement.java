@@ -144,7 +144,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
-    /** Upstream appends the authorizer's error to the message, which is nil here. */
+    /** The message ends in {@code <nil>}, where upstream prints the authorizer's error. */
     private void require(AdmissionRequest request, RequestInfo requested, String rejection) {
         Decision decision = authorizer.authorize(request.user(), requested);
         if (!(decision instanceof Decision.Allowed)) {

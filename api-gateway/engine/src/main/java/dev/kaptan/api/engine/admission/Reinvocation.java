@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Runs all mutating plugins a second time after a late mutation, like upstream's {@code
- * ReinvocationContext}. Belongs to one write attempt. Not thread-safe.
+ * Tracks whether the mutating plugins must run a second time for one write attempt, because one of
+ * them changed the object after others ran. Not thread-safe.
  */
 public final class Reinvocation {
 

@@ -30,7 +30,9 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final int TOKEN_SECONDS = 3607;
     private static final int READ_ONLY_MODE = 0644;
 
-    /** The "default" ServiceAccount of a new Namespace may be created slightly later. */
+    /**
+     * Read attempts for the "default" ServiceAccount, which is created shortly after its Namespace.
+     */
     private static final int ATTEMPTS = 10;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -76,7 +78,8 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     }
 
     /**
-     * A mirror Pod runs from a file on its node, so any references in it would bypass this plugin.
+     * Rejects mirror Pods that reference ServiceAccounts or Secrets, because they run from a file
+     * on the node and bypass this plugin.
      */
     private static void validateMirrorPod(AdmissionRequest request, ObjectNode pod) {
         var references = PodReferences.of(pod);

@@ -32,8 +32,8 @@ public interface TokenAuthenticator {
     }
 
     /**
-     * Restricts tokens without an audience to this API server, so that another server cannot accept
-     * them through a review for its own audience.
+     * Wraps an authenticator so that its tokens are valid only for this server's audience and fail
+     * TokenReviews for other audiences.
      *
      * @param audience this server's audience
      * @param agnostic an authenticator that ignores audiences

@@ -13,11 +13,12 @@ public final class BootstrapObjectRestorer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapObjectRestorer.class);
 
     /**
-     * One check reads about 200 objects from memory. Upstream's servers check every 10 s to 60 s.
+     * The check interval; upstream's are 10 s to 60 s. One check reads about 200 objects from
+     * memory.
      */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
-    /** An unresponsive store must not block server shutdown. */
+    /** Limits the wait for the shutdown task, in case the store is unresponsive. */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Thread> threads;

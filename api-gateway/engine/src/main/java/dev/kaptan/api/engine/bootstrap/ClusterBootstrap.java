@@ -101,10 +101,9 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Starts maintaining, until closed, the objects that upstream's servers maintain: the {@code
-     * kubernetes} Service with the live servers as endpoints, and the API Priority and Fairness
-     * defaults. {@code kubectl delete all --all} deletes that Service, but Pods need it to reach
-     * the API.
+     * Starts maintaining the {@code kubernetes} Service, its endpoints and the API Priority and
+     * Fairness defaults until closed, as upstream does. Pods need that Service to reach the API,
+     * but {@code kubectl delete all --all} deletes it.
      *
      * <p>Unlike upstream, it also recreates deleted default roles and bindings, and everything else
      * that {@link #run} creates (ADR 44).
@@ -129,7 +128,7 @@ public final class ClusterBootstrap {
                 servers::leave);
     }
 
-    /** Namespaces come first, because other objects are in them. */
+    /** Returns the default objects, with Namespaces before the objects in them. */
     private Stream<BuiltInObject> defaults(Map<String, String> extensions) {
         var rbac = RbacDefaults.read();
         List<ObjectNode> configMaps =
@@ -209,7 +208,7 @@ public final class ClusterBootstrap {
         String key = resource.key("", name);
         var known = resource.readCached(key);
         if (known != null && RbacDefaults.isAutoUpdated(known.object())) {
-            // If this fails, another server has already deleted it.
+            // Ignores a conflict, which means that another server has already deleted the object.
             resource.delete(key, known.object(), known.revision());
         }
     }
@@ -302,7 +301,9 @@ public final class ClusterBootstrap {
         }
     }
 
-    /** Avoids no-op writes, which would still invoke policies and webhooks. */
+    /**
+     * Returns whether a write is needed, because even a no-op write invokes policies and webhooks.
+     */
     private static boolean wouldChange(WriteTarget target, UnaryOperator<ObjectNode> change) {
         var known = target.resource().readCached(target.key());
         return known == null || !change.apply(known.object()).equals(known.object());

@@ -63,12 +63,13 @@ final class LeaseEndpointReconciler {
                 known = entry.modRevision();
             }
         }
-        // Only the key's own expiry can cause a conflict, and the next call then recreates it.
+        // Ignores a conflict, which means that the key has just expired. The next renewal recreates
+        // it.
         store.putExpiring(PREFIX + address, value(), known, TTL_SECONDS);
         return List.copyOf(live);
     }
 
-    /** Upstream stores an Endpoints object under the key. */
+    /** Returns the lease value: an Endpoints object, as in upstream. */
     private byte[] value() {
         return Json.bytes(new KubernetesService("", List.of(address), port).endpoints());
     }

@@ -33,7 +33,7 @@ public final class ResourceRegistry implements AutoCloseable {
     }
 
     /**
-     * Changes the served kinds. Resources whose declarations are the same instances keep their
+     * Changes the served kinds. Resources whose {@code Kind} instances are unchanged keep their
      * caches and watches. All other watches end, so that their clients relist.
      *
      * @param change transforms the current kinds; called once

@@ -45,7 +45,10 @@ public final class ServedResources {
         }
     }
 
-    /** Creates the resources for the kinds. Those with unchanged declarations keep their caches. */
+    /**
+     * Creates the resources for the kinds. Those whose {@code Kind} instances are unchanged keep
+     * their caches.
+     */
     static ServedResources of(
             Kinds kinds, StorageContext storage, @Nullable ServedResources previous) {
         Map<String, List<Kind>> versions =

@@ -51,7 +51,7 @@ final class StoredResource implements AutoCloseable {
         this.fields = new SelectableFieldIndex(versions);
     }
 
-    /** Returns whether the resource was built from exactly these declaration instances. */
+    /** Returns whether the resource was built from exactly these {@code Kind} instances. */
     boolean hasVersions(List<Kind> others) {
         boolean same = versions.size() == others.size();
         for (int i = 0; same && i < versions.size(); i++) {
@@ -178,7 +178,10 @@ final class StoredResource implements AutoCloseable {
         return recordWrite(storage.store().delete(key, expected));
     }
 
-    /** A cache that starts after the write sees it in its initial list. */
+    /**
+     * Reports a successful write's revision to the cache, if it has started. A later cache sees the
+     * write in its initial list.
+     */
     private WriteOutcome recordWrite(WriteOutcome outcome) {
         WatchCache started = cache;
         if (started != null && outcome instanceof WriteOutcome.Done(long revision)) {

@@ -102,10 +102,7 @@ record KindDeclarations(
         return goPackage(packages, kind);
     }
 
-    /**
-     * Returns the package of the declaration's group, unless the declaration names another package
-     * for its types.
-     */
+    /** Returns the Go package that the declaration names, or else that of its group version. */
     private static String goPackage(Map<String, String> packages, ObjectNode declaration) {
         return declaration
                 .path("package")

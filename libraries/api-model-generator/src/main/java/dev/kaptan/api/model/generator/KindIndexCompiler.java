@@ -29,7 +29,7 @@ public final class KindIndexCompiler {
     public static void main(String... args) throws IOException {
         if (args.length != 4) {
             throw new IllegalArgumentException(
-                    "usage: IndexCompiler DECLARATIONS PROTOBUF OUTPUT RECORD");
+                    "usage: KindIndexCompiler DECLARATIONS PROTOBUF OUTPUT RECORD");
         }
         Path declarations = Path.of(args[0]);
         Path protobuf = Path.of(args[1]);

@@ -49,9 +49,8 @@ final class OpenApiDefinitionCompiler {
     }
 
     /**
-     * Adds descriptions to fields that refer to another type, for which the published model has
-     * none or only the type's. If upstream has none either, uses the first sentence of the type's
-     * description.
+     * Sets upstream's description on each {@code $ref} field. Falls back to the field's own
+     * description, then to the first sentence of its type's.
      */
     private void describeReferences(String name, ObjectNode definition) {
         for (var field : definition.path("properties").properties()) {
@@ -82,8 +81,7 @@ final class OpenApiDefinitionCompiler {
     }
 
     /**
-     * Returns the list's model class name, which may lack the package prefix that the kind's class
-     * has.
+     * Returns the model class name of the kind's list type, which may lack the kind's group prefix.
      */
     private static String listModel(ObjectNode kind, String model, String name) {
         return OpenApiDefinitionNames.exists(model + "List")

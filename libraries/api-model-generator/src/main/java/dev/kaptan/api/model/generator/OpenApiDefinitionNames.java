@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Maps classes of the published model, whose names lack the package, to upstream's OpenAPI
- * definition names. A class belongs to the package of the first class that refers to it, unless a
- * type declaration names it. Classes whose type name occurs in several packages have the package as
- * a prefix ({@code EventsV1EventSeries}) and always belong to the referring package.
+ * Maps the Kubernetes Java client's model classes to upstream's OpenAPI definition names. A class
+ * gets the Go package that a type declaration gives it, or else that of the first type that refers
+ * to it. Classes with a group prefix ({@code EventsV1EventSeries}) always get the referring
+ * package.
  */
 final class OpenApiDefinitionNames {
 

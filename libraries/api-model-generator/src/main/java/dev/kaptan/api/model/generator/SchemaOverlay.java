@@ -106,10 +106,7 @@ final class SchemaOverlay {
         strategy(property, rule);
     }
 
-    /**
-     * Maps and objects can have their own patch strategy, as a Deployment's {@code strategy} field
-     * does.
-     */
+    /** Sets the {@code x-kubernetes-map-type} or the patch strategy of a map or object property. */
     private static void map(ObjectNode property, JsonNode rule) {
         if (rule.isString()) {
             property.put("x-kubernetes-map-type", rule.asString());

@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lists the fields whose zero or empty value is significant. Go writes a zero to protobuf both for
- * a plain field, which JSON omits, and for a pointer, which JSON keeps. Protobuf descriptors do not
- * distinguish the two.
+ * Lists the fields whose zero value differs from unset, such as Go pointer fields. Protobuf
+ * descriptors do not distinguish them from {@code omitempty} fields.
  */
 final class SignificantZeroValues {
 

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface ApplyVersionConverter {
 
-    /** An object and the schema of its version. */
+    /** An object with the schema of its API version. */
     record TypedObject(ObjectNode object, Schema schema) {
 
         FieldSet fields() {

@@ -81,7 +81,8 @@ public final class FieldManager {
     }
 
     /**
-     * Returns the new object's managed fields if it has any, otherwise those of the live object.
+     * Returns the managed fields that the request sets or resets, or else the live object's.
+     * Subresource writes always use the live object's.
      */
     private ManagedFields managedFields(@Nullable ObjectNode live, ObjectNode object) {
         JsonNode given = Json.at(object, "metadata", "managedFields");
@@ -139,14 +140,14 @@ public final class FieldManager {
     }
 
     /**
-     * Updates ownership for schema changes: a custom kind's schema may have changed, and so may a
-     * built-in one between releases.
+     * Updates all managers' field sets to the current schema, which a CRD update or a new release
+     * may have changed.
      */
     private void reconcileWithSchema(ManagedFields managedFields) {
         for (var owner : managedFields.all().entrySet()) {
             VersionedFieldSet owned = owner.getValue();
-            // The object already has this version, so no conversion webhook is called just to get
-            // the schema.
+            // Convert a stub that already has this version, to get the schema without calling a
+            // webhook.
             ObjectNode own = Json.object().put("apiVersion", owned.apiVersion());
             TypedObject known = versions.convert(own, owned.apiVersion());
             if (known != null) {
@@ -214,7 +215,7 @@ public final class FieldManager {
             return merge(live, config, force);
         }
         ObjectNode object = mergeOverLastApplied(live, config, force);
-        // Client-side apply does not compare against the configuration of a subresource.
+        // Skip subresources, because the annotation describes only the main resource.
         if (writer.subresource().isEmpty()) {
             LastAppliedAnnotation.update(object, config);
         }

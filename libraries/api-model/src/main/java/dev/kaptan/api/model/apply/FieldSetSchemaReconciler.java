@@ -4,15 +4,14 @@ import dev.kaptan.api.model.schema.Schema;
 
 /**
  * Updates a manager's field set after a schema change, like upstream's {@code
- * ReconcileFieldSetWithSchema}. If a list or map becomes atomic, the owner of a part owns the
- * whole. If it becomes granular, the owner of the whole gets none of its parts, because that case
- * is indistinguishable from owning an empty list or map that was never atomic.
+ * ReconcileFieldSetWithSchema}. If a list or map becomes atomic, a manager that owned any element
+ * owns all of it. A change from atomic to granular leaves the set unchanged.
  */
 final class FieldSetSchemaReconciler {
 
     private FieldSetSchemaReconciler() {}
 
-    /** Returns the same instance if nothing changes. */
+    /** Returns the updated field set, or the same instance if nothing changes. */
     static FieldSet reconcile(FieldSet owned, Schema schema) {
         FieldSet now = owned;
         for (PathElement element : owned.parents()) {

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges two lists of keyed items. Shared items follow the configuration's order. Items that only
- * the live object has stay between their previous neighbors.
+ * Merges an applied list into a live list by key. Items in both lists follow the applied order;
+ * live-only items stay between their previous neighbors.
  */
 final class KeyedListMerger {
 
@@ -30,7 +30,7 @@ final class KeyedListMerger {
     private final Map<PathElement, JsonNode> liveItems = new HashMap<>();
     private final Map<PathElement, JsonNode> configItems = new HashMap<>();
 
-    /** The shared items that are not merged yet, in the configuration's order. */
+    /** The keys that both lists have and that are not merged yet, in the applied order. */
     private final Deque<PathElement> shared = new ArrayDeque<>();
 
     private final Set<PathElement> done = new HashSet<>();
@@ -108,7 +108,7 @@ final class KeyedListMerger {
         }
     }
 
-    /** Returns whether another shared item must come first. */
+    /** Returns whether another item of both lists comes first in the applied order. */
     private boolean isOutOfOrder(PathElement own) {
         return !shared.isEmpty() && !own.equals(shared.peek());
     }

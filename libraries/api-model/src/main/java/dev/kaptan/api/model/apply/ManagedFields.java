@@ -16,7 +16,7 @@ import java.util.Map;
 /** The parsed {@code metadata.managedFields} of an object. */
 final class ManagedFields {
 
-    /** Above this number of updaters, the oldest are merged into one entry. */
+    /** The maximum number of Update entries. Beyond it, the oldest are merged. */
     private static final int MAX_UPDATERS = 10;
 
     private static final String OLD_UPDATES_MANAGER = "ancient-changes";
@@ -122,7 +122,9 @@ final class ManagedFields {
         owners.remove(fieldOwner);
     }
 
-    /** Merges the oldest updaters, so that a list cannot grow without bound. */
+    /**
+     * Merges the oldest Update entries, so that {@code managedFields} cannot grow without bound.
+     */
     void mergeOldest() {
         var updaters =
                 owners.entrySet().stream()

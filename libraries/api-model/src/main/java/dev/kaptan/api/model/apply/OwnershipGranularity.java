@@ -19,7 +19,7 @@ enum OwnershipGranularity {
     private static final List<String> OPAQUE = List.of(".RawExtension", ".FieldsV1");
 
     /**
-     * @param schema null below fields without a schema; the values then determine the result
+     * @param schema null for a schemaless field, whose granularity is deduced from the two values
      */
     static OwnershipGranularity of(
             @Nullable Schema schema, @Nullable JsonNode one, @Nullable JsonNode other) {

@@ -62,7 +62,7 @@ final class KindIndexReader {
                 strategy(json));
     }
 
-    /** A declaration names a strategy, lists immutable fields, or needs neither. */
+    /** Creates the strategy from the declaration's {@code immutable} or {@code strategy} field. */
     private static KindStrategy strategy(JsonNode json) {
         return json.has("immutable")
                 ? new ImmutableFieldsStrategy(strings(json.path("immutable")))

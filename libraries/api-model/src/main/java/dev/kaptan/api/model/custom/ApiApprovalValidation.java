@@ -26,7 +26,7 @@ final class ApiApprovalValidation {
         INVALID
     }
 
-    /** An existing CRD without approval may be updated without one. */
+    /** Requires the approval annotation, unless an update leaves the approval state unchanged. */
     static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors fieldErrors) {
         String group = Json.text(crd, "spec", "group");
         ApprovalState state = state(crd);

@@ -17,9 +17,9 @@ import java.util.List;
 record CrdSpec(JsonNode json) {
 
     /**
-     * A per-version field of the spec.
+     * The value of a per-version field, with its error path.
      *
-     * @param version the first version that has it
+     * @param version the first version with this value
      */
     record VersionField(ObjectNode version, String path, JsonNode value) {}
 

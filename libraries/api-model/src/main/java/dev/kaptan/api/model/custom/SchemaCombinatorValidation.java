@@ -36,8 +36,9 @@ final class SchemaCombinatorValidation {
     private SchemaCombinatorValidation() {}
 
     /**
-     * @param skipAnyOf whether {@code anyOf} lists the types of an int-or-string
-     * @param skipFirst whether the {@code anyOf} in the first {@code allOf} does
+     * @param skipAnyOf whether to skip {@code anyOf}, because it only lists the types of an
+     *     int-or-string
+     * @param skipFirst the same for the {@code anyOf} in the first {@code allOf} entry
      */
     static void validate(
             JsonNode schema,

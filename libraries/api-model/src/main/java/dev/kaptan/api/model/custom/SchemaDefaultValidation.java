@@ -64,7 +64,10 @@ final class SchemaDefaultValidation {
         }
     }
 
-    /** CEL rules are evaluated on whole objects, so the value is wrapped in one. */
+    /**
+     * Evaluates the CEL rules on a default, wrapping it in an object because the evaluator needs
+     * one.
+     */
     private void validateCelRules(JsonNode schema, JsonNode value, String field) {
         ObjectNode whole = Json.object().put("type", "object");
         whole.putObject("properties").set("value", schema);

@@ -180,7 +180,10 @@ final class StructuralSchemaValidation {
         }
     }
 
-    /** Like upstream, tolerates value validations next to {@code name} and {@code generateName}. */
+    /**
+     * Returns whether the {@code metadata} schema restricts only {@code name} and {@code
+     * generateName}.
+     */
     private static boolean restrictsOnlyNames(JsonNode metadata) {
         List<String> names = List.of("name", "generateName");
         return metadata.path("properties").propertyNames().stream().allMatch(names::contains)

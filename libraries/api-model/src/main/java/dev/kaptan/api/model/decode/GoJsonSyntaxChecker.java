@@ -10,7 +10,7 @@ import tools.jackson.core.StreamReadConstraints;
  */
 final class GoJsonSyntaxChecker {
 
-    /** Deeper documents are rejected for their depth, which is not a syntax error. */
+    /** The nesting depth at which the scan stops without reporting a syntax error. */
     private static final int MAX_DEPTH = StreamReadConstraints.DEFAULT_MAX_DEPTH;
 
     private final byte[] text;
@@ -20,7 +20,7 @@ final class GoJsonSyntaxChecker {
         this.text = text;
     }
 
-    /** Aborts the scan. It has no message if the syntax is valid. */
+    /** Aborts the scan. The message is null if only the depth limit was exceeded. */
     private static final class SyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -177,8 +177,8 @@ final class GoJsonSyntaxChecker {
     }
 
     /**
-     * Inside a number, literal or escape, Go treats the end of input as a space, which is invalid
-     * there.
+     * Returns the next byte of a number, literal or escape. As in Go, the end of input reads as a
+     * space.
      */
     private byte peekInToken() {
         return at == text.length ? (byte) ' ' : text[at];

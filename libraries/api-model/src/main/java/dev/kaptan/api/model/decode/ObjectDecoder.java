@@ -61,7 +61,10 @@ public final class ObjectDecoder {
         return decode(kind, kind.apiVersion(), body, format, validation);
     }
 
-    /** Like {@link #decode}, but also accepts {@code formerVersion} as the kind's API version. */
+    /**
+     * Like {@link #decode}, but also accepts the legacy API version {@code formerVersion} and
+     * rewrites it to the kind's.
+     */
     public static DecodedObject decode(
             Kind kind,
             String formerVersion,
@@ -194,7 +197,7 @@ public final class ObjectDecoder {
         return new DecodedObject(tree, found.stream().flatMap(ObjectDecoder::warnings).toList());
     }
 
-    /** Upstream joins YAML errors into one error, but returns a separate warning for each. */
+    /** Splits a joined YAML error into one warning per line, as upstream does. */
     private static Stream<String> warnings(String strictError) {
         return strictError.startsWith(YAML_ERRORS)
                 ? strictError.substring(YAML_ERRORS.length()).lines().map(String::strip)

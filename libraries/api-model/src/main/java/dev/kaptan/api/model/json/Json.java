@@ -55,7 +55,7 @@ public final class Json {
                     .build()
                     .writer();
 
-    /** The first of the mark's three bytes. Jackson skips the mark, but upstream rejects it. */
+    /** The first byte of the UTF-8 byte order mark, which Jackson skips but upstream rejects. */
     private static final byte BYTE_ORDER_MARK = (byte) 0xef;
 
     private Json() {}
@@ -172,8 +172,8 @@ public final class Json {
     }
 
     /**
-     * Returns the node that the parser would create for the number. Jackson's int and long nodes
-     * are never equal.
+     * Returns an int node if the value fits, as the parser does, because Jackson's int and long
+     * nodes are never equal.
      */
     public static JsonNode number(long value) {
         boolean small = value >= Integer.MIN_VALUE && value <= Integer.MAX_VALUE;

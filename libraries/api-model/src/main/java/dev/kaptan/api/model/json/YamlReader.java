@@ -41,7 +41,7 @@ final class YamlReader {
      */
     private static final long MAX_ALIAS_EXPANSION = 3 * 1024 * 1024;
 
-    /** The cost of a node in addition to its text. */
+    /** The characters that each node counts against the alias expansion limit, besides its text. */
     private static final int NODE_OVERHEAD = 16;
 
     private final Iterator<Event> events;

@@ -29,7 +29,7 @@ final class YamlScalarResolver {
     private static final Pattern FLOAT =
             Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
 
-    /** No real number is longer, and parsing thousands of digits is slow. */
+    /** Longer scalars are not parsed as numbers, because that would be slow. */
     private static final int MAX_NUMBER_LENGTH = 400;
 
     private YamlScalarResolver() {}
@@ -74,7 +74,10 @@ final class YamlScalarResolver {
                 : NODES.numberNode(value);
     }
 
-    /** A floating-point number without a fraction becomes an integer in JSON. */
+    /**
+     * Returns the node for a float: an integer node if it has no fraction, or null if it is
+     * infinite.
+     */
     private static @Nullable JsonNode floatNode(double value) {
         if (Double.isInfinite(value)) {
             return null;

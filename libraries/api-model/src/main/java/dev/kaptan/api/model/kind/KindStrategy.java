@@ -124,10 +124,7 @@ public interface KindStrategy {
         FOREGROUND
     }
 
-    /**
-     * Returns the conversion to the group and version that this kind is stored as. See {@link
-     * StorageConversion}.
-     */
+    /** Returns the conversion to this kind's storage version, or null if it needs none. */
     default @Nullable StorageConversion storageConversion() {
         return null;
     }

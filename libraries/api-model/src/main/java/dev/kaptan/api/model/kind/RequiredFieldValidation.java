@@ -25,7 +25,7 @@ final class RequiredFieldValidation {
     private static final FieldRuleTable FIELDS = FieldRuleTable.read("required-fields.txt");
 
     /**
-     * Errors beyond this number are not reported, because comparing all of them could take hours.
+     * The maximum number of errors that are reported and deduplicated, which takes quadratic time.
      */
     private static final int MAX_COMPARED = 100;
 

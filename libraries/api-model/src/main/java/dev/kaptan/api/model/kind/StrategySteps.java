@@ -6,7 +6,7 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Common steps of the strategies for kinds with a spec and a status. */
+/** Operations on status, metadata and generation that the kind strategies share. */
 public final class StrategySteps {
 
     private StrategySteps() {}

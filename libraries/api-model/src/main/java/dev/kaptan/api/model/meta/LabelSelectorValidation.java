@@ -36,7 +36,7 @@ public final class LabelSelectorValidation {
         validateRequirement(expression, path, errors);
     }
 
-    /** Validates an expression, tolerating operators from later versions. */
+    /** Validates a {@code matchExpressions} entry, tolerating unknown operators. */
     public static void validateRequirement(JsonNode expression, String path, FieldErrors errors) {
         validateValueCount(expression, path, errors);
         String key = expression.path("key").asString("");

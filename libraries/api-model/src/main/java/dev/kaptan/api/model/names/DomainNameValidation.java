@@ -50,7 +50,7 @@ public final class DomainNameValidation {
                 : List.of("Invalid path (regex used for validation is '" + PATH + "')");
     }
 
-    /** Validates the host of a certificate or rule, which may be a wildcard. */
+    /** Validates an Ingress TLS or rule host, which may be a wildcard. */
     public static List<String> host(String name) {
         return name.contains("*")
                 ? NameValidation.wildcardSubdomain(name)

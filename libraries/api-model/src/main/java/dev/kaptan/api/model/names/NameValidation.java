@@ -152,10 +152,7 @@ public final class NameValidation {
         return HEADER.check(value);
     }
 
-    /**
-     * Validates a DNS-1035 label, used for port names and, before 1.34 relaxed them, for Service
-     * names.
-     */
+    /** Validates a DNS-1035 label, as used for Service names, CRD names and API versions. */
     public static List<String> dns1035Label(String value) {
         return DNS_1035.check(value);
     }

@@ -37,7 +37,7 @@ final class JsonToProtobufMapping {
 
     private static final String EXTENSION = "x-";
 
-    /** Each nested message has its own buffer, and most are small. */
+    /** The buffer size in bytes. It is small, because each nested message has its own buffer. */
     private static final int BUFFER = 64;
 
     private interface BodyWriter {
@@ -59,8 +59,8 @@ final class JsonToProtobufMapping {
     }
 
     /**
-     * Throws {@link IllegalArgumentException} for an unmapped member, so that nothing is dropped
-     * silently.
+     * Encodes an object as a message. Throws {@link IllegalArgumentException} for an unmapped
+     * member.
      */
     byte[] encode(JsonNode object) {
         return bytes(out -> write(out, object));

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 public final class OpenApiDocuments {
 
     /**
-     * The only definitions that a CRD schema can refer to. Such a schema is not searched, because
-     * {@code $ref} is plain data in it.
+     * The only definitions that a CRD schema can refer to. Any other {@code $ref} in it is plain
+     * data.
      */
     private static final List<String> METADATA =
             List.of(

@@ -16,7 +16,7 @@ public sealed interface OpenApiFragment {
     /**
      * A fragment that depends on only one kind.
      *
-     * @param key equal for two fragments of the same kind exactly if their bytes are equal
+     * @param key identifies the content among the kind's fragments, for caching
      */
     record KindFragment(Kind kind, String key, Supplier<byte[]> bytes) implements OpenApiFragment {}
 

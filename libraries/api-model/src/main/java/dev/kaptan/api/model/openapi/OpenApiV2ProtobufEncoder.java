@@ -15,9 +15,9 @@ import dev.kaptan.api.model.openapi.JsonToProtobufMapping.FieldEncoder;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Encodes the Swagger document as protobuf, which kubectl requests for a kind that no other
- * document describes. The field numbers come from the gnostic project's {@code OpenAPIv2.proto} and
- * cover the members that our document uses.
+ * Encodes the OpenAPI v2 document as protobuf, the format that kubectl requests. The field numbers
+ * come from the gnostic project's {@code OpenAPIv2.proto} and cover only the members that Kaptan
+ * publishes.
  */
 final class OpenApiV2ProtobufEncoder {
 
@@ -79,8 +79,8 @@ final class OpenApiV2ProtobufEncoder {
             parameter().member("type", 5, TEXT).member("uniqueItems", 19, BOOLEAN);
 
     /**
-     * A parameter is nested in three choice messages: inline or reference, body or non-body, and
-     * its location.
+     * Encodes a parameter in its three nested oneof messages: inline or reference, body or
+     * non-body, and location.
      */
     private static final FieldEncoder PARAMETER =
             (out, field, value) ->

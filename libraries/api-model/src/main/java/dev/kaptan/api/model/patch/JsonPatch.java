@@ -17,7 +17,10 @@ public final class JsonPatch {
     /** Upstream's limit, which stops a single request from tying up the server. */
     private static final int MAX_OPERATIONS = 10_000;
 
-    /** Upstream's {@code JSONPatchMaxCopyBytes}: each copy may double the document. */
+    /**
+     * The limit on bytes added by {@code copy} operations (upstream's {@code
+     * JSONPatchMaxCopyBytes}).
+     */
     private static final long MAX_COPIED_BYTES = 3 * 1024 * 1024;
 
     private final boolean replaceAdds;

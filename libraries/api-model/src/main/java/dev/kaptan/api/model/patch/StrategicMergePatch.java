@@ -123,7 +123,7 @@ public final class StrategicMergePatch {
                 patch.path(ORDER + name), patch.path(DELETE_PRIMITIVES + name));
     }
 
-    /** A patch may contain list directives without the list itself if no element changes. */
+    /** Applies the list directives whose list is absent from the patch. */
     private static void orphanedListDirectives(
             ObjectNode document, ObjectNode patch, @Nullable Schema parent) {
         for (String key : patch.propertyNames()) {

@@ -120,7 +120,7 @@ final class JsonToProtobufWriter {
         }
     }
 
-    /** Writes a value that is either a schema or its alternative type. */
+    /** Writes a union that is either a schema or, depending on the message, a boolean or a list. */
     private void writeSchemaUnion(MessageType message) {
         if (json.currentToken() == JsonToken.START_OBJECT) {
             FieldLocation allows = message.location(SchemaUnionMessages.ALLOWS);

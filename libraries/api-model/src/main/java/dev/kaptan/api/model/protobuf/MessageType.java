@@ -98,7 +98,10 @@ record MessageType(
         return new MessageType(name, Map.copyOf(fields), Map.copyOf(places(fields)));
     }
 
-    /** A message's own field hides an inlined field of the same name. */
+    /**
+     * Maps JSON names to field locations. A message's own field hides an inlined field of the same
+     * name.
+     */
     private static Map<String, FieldLocation> places(Map<Integer, MessageField> fields) {
         var places = new HashMap<String, FieldLocation>();
         fields.forEach((number, field) -> {

@@ -24,7 +24,10 @@ final class MessageTypeRegistry {
         return read;
     }
 
-    /** Like {@link #forName}, for use while another message type is being loaded. */
+    /**
+     * Like {@link #forName}, but bypasses the cache, for use while another message type is being
+     * loaded.
+     */
     static MessageType read(String name) {
         return MessageType.read(name, OpenApiDefinitions.message(name));
     }

@@ -23,7 +23,7 @@ final class ProtobufToJsonReader {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** Deeper nesting indicates an attack: upstream's deepest object has about twenty levels. */
+    /** The nesting limit for messages. Upstream's deepest object has about twenty levels. */
     private static final int MAX_DEPTH = 100;
 
     private static final double MAX_EXACT_INTEGER = 1L << 53;

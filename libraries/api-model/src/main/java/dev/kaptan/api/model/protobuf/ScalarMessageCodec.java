@@ -47,7 +47,7 @@ final class ScalarMessageCodec {
         };
     }
 
-    /** Returns null if the message holds no value. */
+    /** Decodes the message to its JSON value, or returns null if it is empty. */
     static @Nullable JsonNode read(String message, byte[] bytes) throws IOException {
         var content = ScalarContent.read(bytes);
         return switch (message) {
@@ -86,7 +86,7 @@ final class ScalarMessageCodec {
         }
     }
 
-    /** Fast path: most timestamps are whole seconds in UTC and need no formatter. */
+    /** Parses a timestamp, with a fast path for whole seconds in UTC. */
     private static Instant time(String text) {
         if (text.length() != WHOLE_SECONDS.length() || !text.endsWith("Z")) {
             return Instant.parse(text);

@@ -166,7 +166,7 @@ public final class Quantity implements Comparable<Quantity> {
         return power == 0 ? digits : digits + "e" + 3 * power;
     }
 
-    /** Returns the largest power of 1000 that leaves no fraction. */
+    /** Returns the largest exponent of 1000 by which the amount divides without a fraction. */
     private int power() {
         if (amount.signum() == 0) {
             return 0;

@@ -33,7 +33,7 @@ record QuantityLiteral(
     private static final int MAX_EXPONENT = 100_000_000;
     private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** Upstream reformats longer numbers, because they may not fit into 64 bits. */
+    /** The maximum number of digits for which upstream preserves a quantity's original text. */
     private static final int MAX_PRESERVED_DIGITS = 18;
 
     static Quantity parse(String text) {
@@ -66,10 +66,7 @@ record QuantityLiteral(
         return quantity(number().scaleByPowerOfTen(exponent), Notation.DECIMAL_EXPONENT, exponent);
     }
 
-    /**
-     * Clamps to {@link #MAX_EXPONENT}, beyond which every amount that fits into a request is capped
-     * anyway.
-     */
+    /** Parses the suffix as a decimal exponent, clamped to {@link #MAX_EXPONENT}. */
     private int exponent() {
         try {
             if (suffix.startsWith("e") || suffix.startsWith("E")) {

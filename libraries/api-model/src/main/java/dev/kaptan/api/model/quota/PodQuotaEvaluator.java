@@ -58,7 +58,8 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
     }
 
     /**
-     * A Pod that has terminated or is past its grace period still counts towards the object count.
+     * Returns the Pod's usage. A Pod that has terminated or is past its grace period uses only
+     * {@code count/pods}.
      */
     @Override
     public ResourceAmounts usage(ObjectNode pod, Instant now) {

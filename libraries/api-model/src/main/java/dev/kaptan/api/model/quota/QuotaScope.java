@@ -39,7 +39,10 @@ public record QuotaScope(String name, String operator, Set<String> values) {
         return scopes;
     }
 
-    /** Returns whether the scope matches an object's values for it, which may be empty. */
+    /**
+     * Returns whether the object's values for this scope, such as its PriorityClass name, satisfy
+     * the operator.
+     */
     boolean selects(Collection<String> names) {
         return switch (operator) {
             case "Exists" -> !names.isEmpty();

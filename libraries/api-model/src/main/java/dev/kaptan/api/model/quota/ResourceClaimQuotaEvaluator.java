@@ -18,7 +18,10 @@ record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
     private static final String CLAIMS = "count/resourceclaims.resource.k8s.io";
     private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
 
-    /** Upstream's AllocationResultsMaxSize, the most that a claim for all devices can get. */
+    /**
+     * The device count charged for {@code allocationMode: All} (upstream's
+     * AllocationResultsMaxSize).
+     */
     private static final long MAX_DEVICES = 32;
 
     @Override
@@ -50,7 +53,7 @@ record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
                         name + DEVICE_CLASS_SUFFIX);
     }
 
-    /** A claim's spec is immutable. */
+    /** Returns false, because a claim's spec is immutable. */
     @Override
     public boolean mayChangeUsage(ObjectNode claim, ObjectNode old) {
         return false;

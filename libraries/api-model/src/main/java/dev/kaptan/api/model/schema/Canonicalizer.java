@@ -132,10 +132,7 @@ public final class Canonicalizer {
         return same ? value : JsonNodeFactory.instance.stringNode(canonical);
     }
 
-    /**
-     * Returns the text to parse a quantity from. A number is formatted as the client may have
-     * written it.
-     */
+    /** Returns a JSON string or number as text for quantity parsing. */
     static String quantityText(JsonNode value) {
         if (!value.isNumber()) {
             return value.isString() ? value.stringValue().strip() : "?";

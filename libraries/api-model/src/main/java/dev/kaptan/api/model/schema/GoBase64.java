@@ -35,7 +35,10 @@ final class GoBase64 {
         }
     }
 
-    /** Three digits need one padding character, two digits need two, and nothing may follow. */
+    /**
+     * Checks the final base64 group: two characters need {@code ==}, three need {@code =}, and
+     * nothing may follow.
+     */
     private static void checkPadding(String text, int at, int digits) {
         if (digits < 2) {
             throw illegal(at);

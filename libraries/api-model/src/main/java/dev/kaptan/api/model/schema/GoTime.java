@@ -14,7 +14,7 @@ final class GoTime {
     static void check(String text, String definition) {
         try {
             if (text.startsWith("+") || text.startsWith("-")) {
-                // Java accepts longer years, but Go clients could then no longer decode the object.
+                // Reject signed years, which Java accepts but Go clients cannot decode.
                 throw new DateTimeParseException("a year has four digits", text, 0);
             }
             OffsetDateTime.parse(text);
@@ -31,7 +31,7 @@ final class GoTime {
         }
     }
 
-    /** Returns the layout element at the position where parsing failed. */
+    /** Returns the element of Go's time layout at the index where parsing failed. */
     private static String expected(int index) {
         String[] parts = {"2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05"};
         int[] ends = {4, 5, 7, 8, 10, 11, 13, 14, 16, 17, 19};

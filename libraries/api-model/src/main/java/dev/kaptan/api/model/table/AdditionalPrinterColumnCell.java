@@ -21,7 +21,7 @@ final class AdditionalPrinterColumnCell {
 
     private static final JsonNode NULL_CELL = JsonNodeFactory.instance.nullNode();
 
-    /** Go prints numbers with more digits in exponent form, such as {@code 1e+21}. */
+    /** Numbers with more integer digits than this are printed with an exponent. */
     private static final int MAX_PLAIN_DIGITS = 21;
 
     private AdditionalPrinterColumnCell() {}
@@ -70,7 +70,7 @@ final class AdditionalPrinterColumnCell {
                 : shortest.toPlainString();
     }
 
-    /** Upstream prints the fields of maps in alphabetical order. */
+    /** Returns a copy with object fields in alphabetical order, as upstream prints them. */
     private static JsonNode sorted(JsonNode value) {
         if (value.isArray()) {
             var array = Json.array();

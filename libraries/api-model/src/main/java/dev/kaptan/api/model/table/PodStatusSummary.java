@@ -144,7 +144,10 @@ final class PodStatusSummary {
         }
     }
 
-    /** Restarts of regular init containers count only during initialization. */
+    /**
+     * Recounts restarts from sidecars only, because other init containers count only during
+     * initialization.
+     */
     private void resetInitContainerRestarts() {
         restarts = 0;
         lastRestart = null;

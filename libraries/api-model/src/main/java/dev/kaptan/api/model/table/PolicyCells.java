@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Computes the Table cells of disruption budgets, quotas, admission policies, certificate requests
- * and ResourceClaims.
+ * Computes the Table cells of PodDisruptionBudgets, ResourceQuotas, admission policies and
+ * webhooks, CertificateSigningRequests, FlowSchemas and ResourceClaims.
  */
 final class PolicyCells {
 

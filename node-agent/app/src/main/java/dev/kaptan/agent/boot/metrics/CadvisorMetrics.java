@@ -144,7 +144,6 @@ public final class CadvisorMetrics {
         text.sample(name, labels(containerSample.container(), device), value, at);
     }
 
-    /** An empty label value is equivalent to an absent label. */
     private static String labels(Container container, String device) {
         var pod = container.pod();
         return PrometheusTextWriter.labels(

@@ -40,7 +40,7 @@ final class PrometheusTextWriter {
         return labels.append('}').toString();
     }
 
-    /** Containers can give their network interfaces arbitrary names. */
+    /** Escapes a label value; containers can give their network interfaces arbitrary names. */
     private static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

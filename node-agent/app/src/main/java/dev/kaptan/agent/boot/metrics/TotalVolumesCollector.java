@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Computes upstream's {@code volume_manager_total_volumes} on each scrape. All volumes of a Pod are
- * set up before its sandbox is created.
+ * Computes upstream's {@code volume_manager_total_volumes} on each scrape. A Pod's volumes count as
+ * mounted while its sandbox or a container runs.
  */
 public final class TotalVolumesCollector implements MultiCollector {
 

@@ -45,8 +45,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The per-host networking components for Pods: service proxy, NetworkPolicyRuleSource, Ingresses
- * and DNS.
+ * The per-host networking components for Pods: service proxy, NetworkPolicies, Ingresses and DNS.
  */
 public final class HostNetworkServices implements PodNetworkRules, AutoCloseable {
 
@@ -195,7 +194,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 List.copyOf(closeables.toList()));
     }
 
-    /** Logs failures instead of throwing, so that the rest of the shutdown still runs. */
+    /** Removes the packet rules and routes. Only logs failures, so that shutdown continues. */
     private static void removeRules(
             EngineHostAccess host, ServiceProxyProperties properties, AgentProperties agent)
             throws InterruptedException {
@@ -231,15 +230,15 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         return proxy.awaitWorking() ? List.of(dnsAddress) : List.of();
     }
 
-    /**
-     * Returns why Services and NetworkPolicyRuleSource do not work on this host, or null if they
-     * do.
-     */
+    /** Returns why Services and NetworkPolicies do not work on this host, or null if they do. */
     public @Nullable String rulesFailure() {
         return enforcement.failure();
     }
 
-    /** An isolated Pod waits for the rules later, in {@link #enforcePolicies}. */
+    /**
+     * Waits until peers' NetworkPolicies allow the starting Pod. An isolated Pod waits later, in
+     * {@link #enforcePolicies}.
+     */
     @Override
     public void admit(Pod pod, String address) {
         try {

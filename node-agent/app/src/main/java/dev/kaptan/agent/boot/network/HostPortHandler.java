@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /**
- * Reports changes to the host ports of a node's Pods. A Pod holds its ports while it has an IP
- * address, which it gets only after the engine has granted them.
+ * Reports changes to the host ports of a node's Pods. Only Pods that have an IP address and have
+ * not terminated hold ports.
  *
  * @param hostAddress address for ports without a hostIP; null for all addresses
  * @param sink receives a Pod's UID and all of its ports

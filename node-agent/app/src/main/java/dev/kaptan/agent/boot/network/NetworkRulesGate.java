@@ -20,7 +20,7 @@ import java.util.Objects;
 /**
  * Reports whether the host's packet rules are installed, and delays Pods that depend on them.
  *
- * @param policies null if this host is not configured to enforce NetworkPolicyRuleSource
+ * @param policies null if this host does not enforce NetworkPolicies
  * @param cache the NetworkPolicy informer; null in the same case
  * @param tools the directory of the {@link NetworkTools}, or null
  */

@@ -62,7 +62,7 @@ record ExecRequest(
                 .toList();
     }
 
-    /** The kubelet API and the API server use different parameter names. */
+    /** Reads a flag under either of its names: the kubelet API's or the API server's. */
     private static boolean flag(MultiValueMap<String, String> query, String name, String own) {
         return isSet(query.getFirst(name)) || isSet(query.getFirst(own));
     }

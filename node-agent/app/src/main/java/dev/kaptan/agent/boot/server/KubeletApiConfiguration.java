@@ -54,7 +54,9 @@ public class KubeletApiConfiguration {
 
     private static final long COPY_THREAD_STACK_SIZE = 8 << 20;
 
-    /** Shorter than the gateway's response timeout. */
+    /**
+     * How long to wait for a cancelled volume copy; shorter than the API server's response timeout.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Bean
@@ -92,7 +94,10 @@ public class KubeletApiConfiguration {
         }
     }
 
-    /** Client certificates are optional in TLS, so that the filter can explain a rejection. */
+    /**
+     * Makes client certificates optional in the handshake, so that {@link KubeletAuthFilter} can
+     * explain a rejection.
+     */
     private static Ssl ssl(AgentProperties.Tls tls) {
         var ssl = new Ssl();
         ssl.setCertificate(tls.certificate().toUri().toString());

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Resolves the Pod before the WebSocket opens, so that a rejection is an HTTP status. */
+/**
+ * Resolves the Pod before the WebSocket opens, so that errors can be returned as an HTTP status.
+ */
 final class PortForwardInterceptor implements HandshakeInterceptor {
 
     private final ContainerResolver targets;

@@ -20,7 +20,7 @@ record PortForwardRequest(String sandboxId, List<Integer> ports) {
         ports = List.copyOf(ports);
     }
 
-    /** The kubelet's parameter is {@code port}; clients of the API server send {@code ports}. */
+    /** Parses the ports from {@code port} (kubelet API) or {@code ports} (API server). */
     static List<Integer> ports(UriComponents uri) {
         return Stream.of("port", "ports")
                 .flatMap(name -> uri.getQueryParams().getOrDefault(name, List.of()).stream())

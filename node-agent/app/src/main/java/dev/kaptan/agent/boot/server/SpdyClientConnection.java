@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client connection that was upgraded to SPDY/3.1. Pings detect a disconnected client, as in
- * {@link WebSocketSender}.
+ * The server side of a connection that was upgraded to SPDY/3.1. Pings detect a disconnected
+ * client, as in {@link WebSocketSender}.
  */
 final class SpdyClientConnection implements TunnelConnection.Backend {
 

@@ -90,7 +90,10 @@ final class StatsEndpoint {
         return new CadvisorMetrics(containerSample, sandboxes).text();
     }
 
-    /** With several nodes on one host, each reports the sum of its own containers. */
+    /**
+     * Returns the host's usage, or the sum of this node's containers if several nodes share the
+     * host.
+     */
     private HostUsage host(Map<Container, ContainerUsage> usages) {
         if (onlyNodeOnHost) {
             return HostUsage.now();

@@ -65,8 +65,8 @@ final class LogCursor implements AutoCloseable {
     }
 
     /**
-     * The engine keeps writing to a renamed file until it has opened the new one. Once a successor
-     * exists, this file is complete and must be read one more time.
+     * Moves to the next log file, if there is one. Rereads the current file first, because the
+     * engine writes to it until it opens the next.
      */
     private boolean advance() throws IOException {
         Path successor = successor();

@@ -43,7 +43,7 @@ public final class LogFiles {
         return container + "/" + attempt + ".log";
     }
 
-    /** The engine creates the file, but not its directories. */
+    /** Creates the log's parent directories, which the engine does not create. */
     public static void createDirectories(Path log) {
         try {
             Files.createDirectories(directoryOf(log));

@@ -13,8 +13,8 @@ final class BridgeCniConfig {
     private BridgeCniConfig() {}
 
     /**
-     * Masquerading is left to the host, because the plugin would call iptables a dozen times per
-     * sandbox. A Pod that calls itself through a Service needs hairpin mode.
+     * Returns the configuration. It enables hairpin mode, so that a Pod can reach itself through a
+     * Service, and omits masquerading, which costs a dozen iptables calls per sandbox.
      */
     static String text(String node, CniSettings.Bridge settings, Ipv4Cidr podCidr) {
         return """

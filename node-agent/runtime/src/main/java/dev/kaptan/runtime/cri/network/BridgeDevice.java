@@ -40,7 +40,7 @@ public final class BridgeDevice {
 
     private static final int VALUE = 16;
 
-    /** The offset after the family and the port of a {@code sockaddr_in}. */
+    /** The offset of the IP address in {@code struct ifreq}, after the family and the port. */
     private static final int ADDRESS_OF_VALUE = VALUE + 4;
 
     private static final ValueLayout.OfInt NETWORK_ORDER = JAVA_INT.withOrder(ByteOrder.BIG_ENDIAN);

@@ -20,7 +20,7 @@ final class BridgeIptablesRules {
 
     private static final Logger LOG = LoggerFactory.getLogger(BridgeIptablesRules.class);
 
-    /** Firewalls drop other programs' rules when they are reloaded. */
+    /** The interval for restoring rules that a firewall reload has removed. */
     private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(5);
 
     /**

@@ -50,8 +50,8 @@ public final class CniBridgeNetwork implements CniNetwork {
     }
 
     /**
-     * The plugin would create the bridge for the first Pod that gets an address. But the bridge's
-     * address is the node's, on which host-network Pods may listen earlier.
+     * Creates the bridge before the CNI plugin would, because host-network Pods may already listen
+     * on its address.
      */
     private void ensureBridge() {
         String name = settings.bridge();

@@ -33,7 +33,7 @@ public final class EngineManagedNetwork implements CniNetwork {
 
     @Override
     public void prepare(SandboxSpec spec) {
-        // the engine reports anything that is missing
+        // Nothing to prepare: the engine reports a missing network configuration itself.
     }
 
     @Override

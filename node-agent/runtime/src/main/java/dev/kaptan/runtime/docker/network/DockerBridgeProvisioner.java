@@ -25,7 +25,7 @@ public final class DockerBridgeProvisioner {
 
     private static final String LABEL = "dev.kaptan.network";
 
-    /** Ten seconds in total: a busy engine needs more than one to create a network. */
+    /** The limit on polls for a network that another agent is creating; ten seconds in total. */
     private static final int MAX_POLLS = 100;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -37,9 +37,8 @@ public final class DockerBridgeProvisioner {
     }
 
     /**
-     * Creates the bridge if it is missing, without waiting for other agents. Its address is the
-     * node's, on which host-network Pods listen even before another Pod needs the bridge. Errors
-     * are reported to that Pod later.
+     * Creates the bridge early if it is missing, because host-network Pods may listen on its
+     * address. Errors are ignored until a Pod needs the bridge.
      */
     void tryCreate(NetworkSettings.SharedNetwork desired) {
         try {
@@ -71,8 +70,8 @@ public final class DockerBridgeProvisioner {
     }
 
     /**
-     * If several agents create the network concurrently, one succeeds. The subnet is taken before
-     * the network is visible.
+     * Waits for the network that another agent is creating concurrently, and throws if it does not
+     * appear.
      */
     private Network awaitConcurrentCreation(
             NetworkSettings.SharedNetwork desired, DockerException rejection) {

@@ -100,7 +100,9 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return now == null ? loaded : now;
     }
 
-    /** Other containers on the network also have addresses, such as those of a second cluster. */
+    /**
+     * Returns the addresses of this node's sandboxes and of all other containers on the network.
+     */
     private Set<Ipv4> listed() {
         Set<Ipv4> all = new HashSet<>(setup.addressesInUse(settings));
         all.addAll(taken.get());
@@ -137,7 +139,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         ready.set(false);
     }
 
-    /** Nodes that still need the network recreate it. */
+    /** Removes the network. Nodes that still need it recreate it. */
     @Override
     public void remove() {
         setup.remove(settings);

@@ -48,7 +48,7 @@ public final class DeviceRules implements AdmissionPlugin {
             case "resourceclaims" -> claim(request, spec, "spec", errors);
             case "resourceclaimtemplates" -> claim(request, spec.path("spec"), "spec.spec", errors);
             default -> {
-                // The other kinds are written by drivers.
+                // Other kinds contain no device selectors.
             }
         }
         if (!errors.isEmpty()) {
@@ -86,7 +86,7 @@ public final class DeviceRules implements AdmissionPlugin {
         }
     }
 
-    /** Upstream reports the same field path for templates. */
+    /** Uses the ResourceClaim field path for templates too, as upstream does. */
     private void requireAdminAccessLabel(String namespace, int index, FieldErrors errors) {
         JsonNode labels = namespaces.labels(namespaces.key("", namespace));
         if (!labels.path(ADMIN).asString("").equals("true")) {

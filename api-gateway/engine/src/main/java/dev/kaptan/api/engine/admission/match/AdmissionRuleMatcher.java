@@ -137,7 +137,10 @@ public final class AdmissionRuleMatcher {
         return false;
     }
 
-    /** {@code pods}, {@code pods/status}, {@code pods/*}, {@code *}{@code /scale}, {@code *}. */
+    /**
+     * Matches patterns such as {@code pods}, {@code pods/status}, {@code pods/*}, {@code *}{@code
+     * /scale} and {@code *}.
+     */
     private static boolean hasResource(JsonNode patterns, String plural, String subresource) {
         for (JsonNode pattern : patterns) {
             String text = pattern.asString("");

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Warns about the existing Pods of a Namespace that violate a new enforce level. */
 final class ExistingPodsCheck {
 
-    /** The same limit as upstream. */
+    /** Upstream's limit. */
     private static final int MAX_PODS_CHECKED = 3000;
 
     /** Pods that violate the same rules: the first by name, and their count. */
@@ -69,7 +69,10 @@ final class ExistingPodsCheck {
         return warnings;
     }
 
-    /** Puts one Pod per controller first, since its other Pods are alike. */
+    /**
+     * Truncates the list to the limit, preferring one Pod per controller, because replicas are
+     * alike.
+     */
     private static List<ObjectNode> prioritizePods(List<ObjectNode> pods) {
         if (pods.size() <= MAX_PODS_CHECKED) {
             return pods;

@@ -74,7 +74,8 @@ final class HostAccessChecks {
     }
 
     /**
-     * KEP-4559: probes run from the node's network, so a Pod could use them to reach other hosts.
+     * Forbids {@code host} in probes and lifecycle hooks, through which a Pod could reach other
+     * hosts from the node's network (KEP-4559).
      */
     static @Nullable PodSecurityViolation probes(PodSecurityView pod, int minor) {
         Set<String> names = new TreeSet<>();

@@ -17,7 +17,7 @@ final class ViolationMessages {
         return counted.size() == 1 ? noun : noun + "s";
     }
 
-    /** {@code containers "a", "b"}. */
+    /** Returns text such as {@code containers "a", "b"}. */
     static String containers(Collection<String> names) {
         return plural("container", names) + " " + quoted(names);
     }

@@ -51,7 +51,7 @@ final class CommonPolicyCompiler {
         return celCompiler;
     }
 
-    /** Must be called once, before {@link #declared}. */
+    /** Compiles the match conditions and variables. Call once, before {@link #declared}. */
     CommonPolicyParts definition() {
         ExpressionEnvironment plain = AdmissionCelCompiler.environment(parameters());
         var conditions = MatchConditions.read(spec, "spec", plain, celCompiler);
@@ -71,7 +71,10 @@ final class CommonPolicyCompiler {
         return new CommonPolicyParts(name, spec, conditions, variables);
     }
 
-    /** Keeps scalar types, because a validation that is just a variable needs a known type. */
+    /**
+     * Returns a variable's type if it is scalar, otherwise {@code dyn}. A validation that is only a
+     * variable needs the known type.
+     */
     private static DeclaredType type(@Nullable CelProgram program) {
         return program != null && SCALARS.contains(program.resultType())
                 ? DeclaredType.scalar(program.resultType(), 0, 1)

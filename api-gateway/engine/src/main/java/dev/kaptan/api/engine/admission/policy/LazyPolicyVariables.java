@@ -53,8 +53,8 @@ final class LazyPolicyVariables implements ObjectValue {
     }
 
     /**
-     * Detects cycles, because the type checker allows a variable to reference itself through the
-     * dynamic type.
+     * Evaluates a variable and rejects cycles, which the type checker misses for {@code dyn}
+     * references.
      */
     private Object compute(NamedProgram variable) {
         if (!inProgress.add(variable.name())) {

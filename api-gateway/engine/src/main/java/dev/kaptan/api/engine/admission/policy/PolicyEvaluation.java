@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class PolicyEvaluation {
 
-    /** In characters; the same limit as upstream. */
+    /** Upstream's limit, in characters. */
     private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
     /**
@@ -60,7 +60,7 @@ final class PolicyEvaluation {
         return objections;
     }
 
-    /** An expression that evaluates to null or an empty string adds no annotation. */
+    /** Adds an audit annotation, unless its expression evaluates to null or a blank string. */
     private void annotate(NamedProgram annotation, List<ValidationFailure> objections) {
         try {
             if (celEvaluator.evaluate(annotation.program()) instanceof String value

@@ -70,8 +70,8 @@ final class PolicyPatchApplier {
     }
 
     /**
-     * Call only after the value has been converted to JSON, because larger values would take too
-     * long.
+     * Rejects nested objects of the wrong type. Call it after the conversion to JSON, which rejects
+     * values too large to check.
      */
     private static void requireTypes(ConstructedObject result) {
         List<String> misplaced = result.typeErrors();

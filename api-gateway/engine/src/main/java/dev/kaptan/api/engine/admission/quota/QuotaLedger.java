@@ -24,8 +24,8 @@ final class QuotaLedger {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaLedger.class);
 
     /**
-     * A charge is refunded only within this time. The controller waits longer before it corrects a
-     * lost charge, and a refund after that correction would subtract it twice.
+     * How long a charge can be refunded. The quota controller corrects usage only after a longer
+     * time, so a charge is never subtracted twice.
      */
     private static final Duration REFUND_WINDOW = Duration.ofSeconds(1);
 
@@ -50,7 +50,8 @@ final class QuotaLedger {
     }
 
     /**
-     * Pre-checks a change that will be applied next, so slightly stale state may allow it.
+     * Checks a change against the cached quota, and against the stored one if the cached one
+     * rejects it.
      *
      * @throws ApiException if the change is rejected against the latest state
      */
@@ -112,8 +113,8 @@ final class QuotaLedger {
     }
 
     /**
-     * Rejects a state from before the charge, which has nothing to refund, so that the batcher
-     * retries with the latest state.
+     * Subtracts a charge from the usage. Throws a conflict if the state predates the charge, so
+     * that the batcher retries with the latest state.
      */
     private static QuotaState reversed(QuotaState quota, ResourceAmounts charged) {
         if (!charged.exceeding(quota.used()).isEmpty()) {

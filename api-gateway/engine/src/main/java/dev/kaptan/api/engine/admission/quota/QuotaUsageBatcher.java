@@ -26,7 +26,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class QuotaUsageBatcher {
 
-    /** Conflicts come only from other gateways, each with one write at a time. */
+    /**
+     * Write attempts on conflicts, which come only from other gateways, each with one write at a
+     * time.
+     */
     private static final int ATTEMPTS = 50;
 
     private record PendingCharge(
@@ -37,7 +40,7 @@ final class QuotaUsageBatcher {
     private final Queue<PendingCharge> queue = new ConcurrentLinkedQueue<>();
     private final CoalescedCall<Boolean> flush = CoalescedCall.ofBlocking(this::flushBatch);
 
-    /** Guarded by the ledger's map. */
+    /** The reference count, guarded by the map in {@link QuotaLedger}. */
     private int users;
 
     QuotaUsageBatcher(ServedResource quotas, String key) {
@@ -50,7 +53,7 @@ final class QuotaUsageBatcher {
         return this;
     }
 
-    /** Returns whether this was the last user. */
+    /** Decrements the reference count and returns whether it reached zero. */
     boolean releaseAndCheckUnused() {
         return --users == 0;
     }

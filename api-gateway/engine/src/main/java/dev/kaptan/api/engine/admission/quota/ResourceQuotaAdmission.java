@@ -64,7 +64,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /**
-     * Events are too many and too short-lived, and Bindings are not stored; upstream ignores both.
+     * Returns whether quotas apply to the request. As in upstream, Events and Bindings are exempt.
      */
     private static boolean isCounted(AdmissionRequest request) {
         Kind kind = request.resource().kind();
@@ -76,7 +76,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                 && (request.subresource().isEmpty() || request.subresource().equals("resize"));
     }
 
-    /** If one of several quotas rejects the request, none is charged. */
+    /**
+     * Charges all quotas. Checks them first if there are several, so that a rejection charges none.
+     */
     private void charge(AdmissionRequest request, List<String> quotas, QuotaDemand demand) {
         if (request.dryRun()) {
             quotas.forEach(quota -> ledger.dryRun(quota, demand));

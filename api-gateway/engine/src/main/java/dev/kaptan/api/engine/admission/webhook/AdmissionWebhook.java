@@ -57,8 +57,8 @@ record AdmissionWebhook(
             AdmissionCelCompiler.environment(Map.of());
 
     /**
-     * Returns the webhooks of a configuration in order, skipping invalid ones. Those can remain
-     * from versions that neither validated nor called webhooks.
+     * Returns the webhooks of a configuration in order, skipping invalid ones that earlier Kaptan
+     * versions may have stored.
      */
     static List<AdmissionWebhook> all(ObjectNode configuration) {
         var hooks = new ArrayList<AdmissionWebhook>();

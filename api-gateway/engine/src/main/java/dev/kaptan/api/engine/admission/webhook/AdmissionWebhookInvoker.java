@@ -90,9 +90,8 @@ public final class AdmissionWebhookInvoker {
             failing.remove(hook.id());
             return admissionResponse;
         } catch (WebhookCallException e) {
-            if (Thread.currentThread()
-                    .isInterrupted()) { // clients control the request timeout, so it must not make
-                // a webhook fail open
+            // Clients control the request timeout, so it must not make a webhook fail open.
+            if (Thread.currentThread().isInterrupted()) {
                 throw ApiException.timeout("request did not complete within requested timeout", 0);
             }
             if (hook.ignoresFailures()) {

@@ -39,7 +39,8 @@ import java.util.function.Function;
 public final class AccessExplainer {
 
     /**
-     * {@code ?user=ann&verb=delete&resource=deployments&namespace=shop}, with {@code output=json}.
+     * The endpoint, queried like {@code ?user=ann&verb=delete&resource=deployments&namespace=shop},
+     * optionally with {@code output=json}.
      */
     public static final String PATH = "/kaptan/why";
 

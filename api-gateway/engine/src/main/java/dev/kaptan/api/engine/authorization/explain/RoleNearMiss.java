@@ -11,7 +11,10 @@ final class RoleNearMiss {
 
     private RoleNearMiss() {}
 
-    /** Returns the single mismatch, or an empty string if there is more than one. */
+    /**
+     * Returns the one attribute that keeps a rule of the role from allowing the request, or an
+     * empty string if no rule is that close.
+     */
     static String mismatch(GrantedRole role, RequestInfo request) {
         boolean here = role.namespace().isEmpty() || role.namespace().equals(request.namespace());
         for (PolicyRule rule : role.rules()) {

@@ -89,7 +89,10 @@ public final class NodeAuthorizer implements Authorizer {
                 : allowIfRelated(node, pods.anyUses(node, request.namespace(), uses));
     }
 
-    /** A Secret that no Pod references may still be needed by a volume's CSI driver. */
+    /**
+     * Authorizes reading a Secret that a Pod on the node references, or that its volume's CSI
+     * driver needs.
+     */
     private Decision secret(String node, RequestInfo request) {
         var direct = read(node, request, pod -> pod.secrets().contains(request.name()));
         return direct instanceof Decision.Allowed
@@ -127,7 +130,9 @@ public final class NodeAuthorizer implements Authorizer {
         return getOnly(node, request, used);
     }
 
-    /** {@code NodeRestriction} checks the node name of created slices. */
+    /**
+     * Allows every ResourceSlice creation, because {@code NodeRestriction} checks the node name.
+     */
     private Decision slice(String node, RequestInfo request) {
         if (!request.subresource().isEmpty()) {
             return noOpinion("cannot authorize ResourceSlice subresources");

@@ -44,7 +44,7 @@ public record PodReferences(
         return references;
     }
 
-    /** The names of ResourceClaims generated for the Pod appear only in its status. */
+    /** Adds the Pod's ResourceClaims. The names of generated ones appear only in its status. */
     private void addDeviceClaims(JsonNode spec, JsonNode status) {
         add(deviceClaims, spec.path("resourceClaims"), "resourceClaimName");
         add(deviceClaims, status.path("resourceClaimStatuses"), "resourceClaimName");

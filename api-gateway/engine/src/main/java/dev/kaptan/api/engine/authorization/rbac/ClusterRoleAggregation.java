@@ -30,7 +30,7 @@ final class ClusterRoleAggregation {
         return List.copyOf(rules);
     }
 
-    /** Aggregation can be nested: admin includes edit, which includes view. */
+    /** Collects a role's rules recursively, because aggregation can be nested. */
     private void collect(RbacRole role, Set<PolicyRule> rules, Set<String> seen) {
         if (!seen.add(role.name())) {
             return;

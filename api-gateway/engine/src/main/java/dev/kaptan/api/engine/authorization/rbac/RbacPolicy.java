@@ -37,7 +37,7 @@ final class RbacPolicy {
     private final ClusterRoleAggregation aggregation;
     private final Map<String, RbacRole> clusterRoles = new HashMap<>();
 
-    /** Computed on demand, so ClusterRoles that no user holds cost nothing to aggregate. */
+    /** The effective rules by ClusterRole name, aggregated on first use. */
     private final Map<String, List<PolicyRule>> clusterRules = new ConcurrentHashMap<>();
 
     private final Map<String, List<PolicyRule>> roles = new HashMap<>();

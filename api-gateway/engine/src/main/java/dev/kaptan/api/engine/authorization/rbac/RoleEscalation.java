@@ -23,7 +23,10 @@ import java.util.List;
  */
 public final class RoleEscalation implements AdmissionPlugin {
 
-    /** The garbage collector changes these fields without holding the role's permissions. */
+    /**
+     * Metadata fields exempt from the check, because the garbage collector changes them without
+     * holding the role's permissions.
+     */
     private static final List<String> COLLECTOR_FIELDS =
             List.of("ownerReferences", "finalizers", "managedFields");
 
@@ -62,7 +65,8 @@ public final class RoleEscalation implements AdmissionPlugin {
     }
 
     /**
-     * Any change requires holding the rules, because a label can add them to an aggregated role.
+     * Requires the {@code escalate} verb or all of the role's rules. This includes label changes,
+     * which can add the rules to an aggregated role.
      */
     private void checkRole(AdmissionRequest request, ObjectNode role) {
         String plural = request.resource().kind().plural();
@@ -86,7 +90,10 @@ public final class RoleEscalation implements AdmissionPlugin {
         return rules == null ? List.of() : rules;
     }
 
-    /** Requires full permissions, because an aggregated role can collect any rule, now or later. */
+    /**
+     * Requires cluster-admin permissions to change {@code aggregationRule}, which can select any
+     * rule.
+     */
     private void requireAggregation(AdmissionRequest request, ObjectNode role) {
         ObjectNode old = request.old();
         boolean same =

@@ -31,14 +31,14 @@ public final class SelectorAttributes {
             try {
                 add(attributes, FieldSelector.parse(request.fieldSelector()));
             } catch (IllegalArgumentException rejectedLater) {
-                // The request itself will fail.
+                // Omits the invalid selector; the request fails later.
             }
         }
         if (!request.labelSelector().isEmpty()) {
             try {
                 add(attributes, LabelSelector.parse(request.labelSelector()));
             } catch (IllegalArgumentException rejectedLater) {
-                // The request itself will fail.
+                // Omits the invalid selector; the request fails later.
             }
         }
     }

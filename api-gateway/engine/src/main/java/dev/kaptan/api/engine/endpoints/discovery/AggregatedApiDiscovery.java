@@ -117,7 +117,9 @@ final class AggregatedApiDiscovery {
         }
     }
 
-    /** A resource specifies its group and version only if they differ from those of the list. */
+    /**
+     * Adds {@code responseKind}, whose group and version default to those of the APIResourceList.
+     */
     private static void responseKind(
             ObjectNode node, AggregatedGroupVersion known, JsonNode resource) {
         String version = Json.text(resource, "version");

@@ -47,7 +47,8 @@ record DeflatedFragment(byte[] blocks, int length) {
                         count > 0;
                         count = inflater.inflate(chunk)) {
                     out.write(chunk, 0, count);
-                    // A fast client never blocks the write, and virtual threads are not preempted.
+                    // Yields, because writes to a fast client never block and virtual threads are
+                    // not preempted.
                     Thread.yield();
                 }
             }

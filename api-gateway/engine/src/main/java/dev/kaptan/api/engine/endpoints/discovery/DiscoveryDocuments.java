@@ -35,7 +35,7 @@ final class DiscoveryDocuments {
         this.remote = remote;
     }
 
-    /** {@code /api}. */
+    /** Returns the document for {@code /api}. */
     ObjectNode coreVersions(String serverAddress) {
         ObjectNode versions = Json.object();
         versions.put("kind", "APIVersions");
@@ -47,7 +47,7 @@ final class DiscoveryDocuments {
         return versions;
     }
 
-    /** {@code /apis}. */
+    /** Returns the document for {@code /apis}. */
     ObjectNode groups() {
         ObjectNode list = Json.object();
         list.put("kind", "APIGroupList").put("apiVersion", "v1");
@@ -70,7 +70,7 @@ final class DiscoveryDocuments {
                 .toList();
     }
 
-    /** {@code /apis/<group>}. */
+    /** Returns the document for {@code /apis/<group>}. */
     ObjectNode group(String name) {
         return describe(Json.object().put("kind", "APIGroup").put("apiVersion", "v1"), name);
     }
@@ -87,7 +87,7 @@ final class DiscoveryDocuments {
         node.put("groupVersion", group + "/" + version).put("version", version);
     }
 
-    /** {@code /api/v1} and {@code /apis/<group>/<version>}. */
+    /** Returns the document for {@code /api/v1} or {@code /apis/<group>/<version>}. */
     ObjectNode resources(String group, String version) {
         ObjectNode list = Json.object();
         list.put("kind", "APIResourceList").put("apiVersion", "v1");

@@ -46,7 +46,7 @@ public final class NonResourceHandler {
 
     private static final Map<String, String> PUBLIC = Map.of("Cache-Control", "public");
 
-    /** One year, the maximum that RFC 2616 allows. */
+    /** Allows caching for one year, the maximum in RFC 2616. */
     private static final Map<String, String> IMMUTABLE =
             Map.of("Cache-Control", "public, immutable, max-age=31536000");
 
@@ -83,7 +83,10 @@ public final class NonResourceHandler {
                     kinds == served ? openApi : openApi.with(served));
         }
 
-        /** Not computed inside the map: building the documents would block discovery. */
+        /**
+         * Avoids {@code computeIfAbsent}, whose lock would block discovery while the documents are
+         * built.
+         */
         OpenApiCache.HashedDocument v3Index() {
             var known = merged.get("openapi/v3");
             if (known == null) {
@@ -139,7 +142,9 @@ public final class NonResourceHandler {
         this.apiDocuments = ApiDocuments.of(kinds.get());
     }
 
-    /** Synchronized so that concurrent requests share one cache, and so one build of a document. */
+    /**
+     * Synchronized, so that concurrent requests share one cache and each document is built once.
+     */
     private synchronized ApiDocuments currentDocuments() {
         ApiDocuments known = apiDocuments;
         Kinds served = kinds.get();

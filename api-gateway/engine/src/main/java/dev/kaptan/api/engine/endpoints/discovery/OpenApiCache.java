@@ -42,7 +42,10 @@ final class OpenApiCache {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** kubectl needs a small v3 document for most commands, which must not queue behind v2. */
+    /**
+     * Separate from the v3 builder, so that kubectl's small v3 requests never wait for the v2
+     * document.
+     */
     private static final Executor V2_BUILDER = builder("openapi-v2");
 
     private static final Executor V3_BUILDER = builder("openapi-v3");
@@ -52,8 +55,8 @@ final class OpenApiCache {
     private final Map<String, Future<HashedDocument>> built = new ConcurrentHashMap<>();
 
     /**
-     * By kind and {@link OpenApiFragment.KindFragment#key}. The outer map is filled by the
-     * constructor only.
+     * The compressed fragments by kind and {@link OpenApiFragment.KindFragment#key}. Only the
+     * constructor fills the outer map.
      */
     private final IdentityHashMap<Kind, Map<String, DeflatedFragment>> fragments =
             new IdentityHashMap<>();
@@ -72,9 +75,8 @@ final class OpenApiCache {
     }
 
     /**
-     * Uses one platform thread, so only one fragment at a time is held as a tree. The operating
-     * system preempts this thread, whereas a virtual thread would keep its carrier from other
-     * requests.
+     * Returns a single-thread executor, so that only one parsed fragment is in memory at a time. It
+     * uses a platform thread, because a busy virtual thread would block other requests.
      */
     private static Executor builder(String name) {
         return new ThreadPoolExecutor(

@@ -66,7 +66,7 @@ public record PriorityLevel(String name, String uid, @Nullable ConcurrencyLimits
                 exempt ? null : of(limited));
     }
 
-    /** Defaults are upstream's; stored objects have them already. */
+    /** Parses {@code spec.limited}, with upstream's defaults for missing fields. */
     private static ConcurrencyLimits of(JsonNode limited) {
         JsonNode borrowing = limited.path("borrowingLimitPercent");
         JsonNode response = limited.path("limitResponse");

@@ -77,7 +77,10 @@ final class LoopbackAuthenticator {
         return new RequestInfo(true, "impersonate", "", "", "", namespace, resource, "", name);
     }
 
-    /** If no groups are requested, uses those that the user's token would provide. */
+    /**
+     * Returns the groups of an impersonated user. A ServiceAccount gets its standard groups if none
+     * are requested.
+     */
     private static String[] groups(String name, List<String> requested) {
         var groups = new ArrayList<>(requested);
         var parts = name.split(":", -1);

@@ -59,8 +59,8 @@ public final class LoopbackServer implements AutoCloseable {
     private static final String ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts";
 
     /**
-     * Disables token mounting, which would make Pods wait for a CA certificate that controllers
-     * write.
+     * The default ServiceAccount. Token mounting is off, because Pods would wait for the root CA
+     * ConfigMap that a controller writes.
      */
     private static final String ACCOUNT =
             "{\"metadata\":{\"name\":\"default\"},\"automountServiceAccountToken\":false}";
@@ -128,7 +128,8 @@ public final class LoopbackServer implements AutoCloseable {
         this.rbac = rbac;
         this.others = others;
         store = new InMemoryKeyValueStore(clock);
-        // In a JVM's first cluster, each of these two steps takes a tenth of the startup time.
+        // Generates the keys while the kinds load; each takes a tenth of a JVM's first cluster
+        // startup.
         var keys = CompletableFuture.supplyAsync(LoopbackServer::keys);
         BuiltInKinds.kinds();
         engine = ApiServer.start(config(clock, keys.join()));
@@ -233,7 +234,7 @@ public final class LoopbackServer implements AutoCloseable {
 
     private void handle(LoopbackExchange call) throws IOException, InterruptedException {
         if (call.isWebSocketUpgrade()) {
-            // The JDK's server cannot upgrade; after this response, fabric8 watches over plain
+            // The JDK's server cannot upgrade connections. A 503 makes fabric8 watch over plain
             // HTTP.
             throw ApiException.serviceUnavailable("this port does not support WebSocket");
         }

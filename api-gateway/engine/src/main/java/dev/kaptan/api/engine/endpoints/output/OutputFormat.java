@@ -46,7 +46,7 @@ public record OutputFormat(Syntax syntax, View view, IncludeObjectPolicy include
         METADATA
     }
 
-    /** {@code includeObject=} of table requests. */
+    /** The {@code includeObject} parameter of table requests. */
     public enum IncludeObjectPolicy {
         NONE,
         METADATA,

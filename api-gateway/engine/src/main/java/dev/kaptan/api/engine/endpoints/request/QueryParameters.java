@@ -23,8 +23,7 @@ public record QueryParameters(Map<String, List<String>> values) {
     }
 
     /**
-     * Go's {@code strconv.ParseBool} as the API server applies it: absent, "0" and "false" are
-     * false.
+     * Parses a boolean parameter. It is false if absent, "0", "f" or "false", and true otherwise.
      */
     public boolean flag(String name) {
         if (!values.containsKey(name)) {

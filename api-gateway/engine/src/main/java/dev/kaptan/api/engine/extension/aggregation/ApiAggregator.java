@@ -47,7 +47,10 @@ public final class ApiAggregator implements AutoCloseable {
     private final CrdRegistrationController custom;
     private final CacheSyncLoop follower;
 
-    /** Keyed by the group version's path; replaced as a whole. */
+    /**
+     * The monitors of remote APIServices by group version path. The map is replaced, never
+     * modified.
+     */
     private volatile Map<String, ApiServiceMonitor> remote = Map.of();
 
     private volatile List<AggregatedGroupVersion> versions = List.of();

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maintains an APIService for each served group version of the CustomResourceDefinitions. Users can
- * take one over by changing its label.
+ * Maintains an APIService for each served group version of the CustomResourceDefinitions. It
+ * deletes only APIServices whose {@code automanaged} label is {@code true}.
  */
 final class CrdRegistrationController implements AutoCloseable {
 

@@ -21,7 +21,7 @@ public final class LocalApiServices {
 
     private static final String GROUP = "apiregistration.k8s.io";
 
-    /** Upstream's group priorities, and the version priorities that differ from 15. */
+    /** Upstream's group priorities. */
     private static final Map<String, Integer> GROUP_PRIORITIES =
             Map.ofEntries(
                     Map.entry("", 18_000),
@@ -97,8 +97,8 @@ public final class LocalApiServices {
     }
 
     /**
-     * The metrics API is neither built-in nor custom: it stores nothing, and a metrics-server
-     * installation brings its own APIService.
+     * Returns whether a group version comes from CRDs. The metrics API does not: it stores nothing,
+     * and metrics-server registers its own APIService.
      */
     private static boolean isCustom(List<Kind> resources) {
         return resources.stream().noneMatch(kind -> kind.isTyped() || kind.storagePath().isEmpty());

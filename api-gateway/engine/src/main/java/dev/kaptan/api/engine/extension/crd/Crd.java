@@ -58,7 +58,7 @@ record Crd(ObjectNode tree) {
         return Json.at(tree, "metadata", "generation").asLong(0);
     }
 
-    /** Returns a copy without schemas and managedFields. */
+    /** Returns a copy without {@code spec.versions} and managedFields, to save memory. */
     Crd withoutVersions() {
         ObjectNode small = Json.object();
         small.setAll(tree);

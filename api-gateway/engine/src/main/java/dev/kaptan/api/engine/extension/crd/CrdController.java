@@ -42,7 +42,7 @@ public final class CrdController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CrdController.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** Each attempt waits for the cache as long as a request does, which is a few seconds. */
+    /** Attempts to load the CRDs at startup. Each waits a few seconds for the watch cache. */
     private static final int START_ATTEMPTS = 20;
 
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
@@ -53,10 +53,7 @@ public final class CrdController implements AutoCloseable {
     /** How long discovery waits for the newest CRDs before it responds without them. */
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
-    /**
-     * A CRD at one revision. Its schemas are large and are needed only until its kinds have been
-     * built.
-     */
+    /** A CRD at one revision. Its large schemas are dropped once its kinds have been built. */
     private record ObservedCrd(long revision, Crd crd) {
         ObservedCrd withoutVersions() {
             return crd.versions().isEmpty()

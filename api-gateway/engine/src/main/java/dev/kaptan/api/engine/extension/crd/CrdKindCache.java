@@ -72,7 +72,10 @@ final class CrdKindCache {
         return kinds;
     }
 
-    /** As upstream, CRDs cannot add to built-in group versions. */
+    /**
+     * Claims the kind's name. Returns false if it is taken or, as upstream, if its group version is
+     * built in.
+     */
     private static boolean isFree(Kind kind, Set<List<String>> taken) {
         return !BuiltInKinds.kinds().versions(kind.group()).contains(kind.version())
                 && taken.add(List.of(kind.group(), kind.version(), kind.kind()));

@@ -61,8 +61,8 @@ final class CrdStatusCalculator {
     }
 
     /**
-     * Returns the CRD with the condition for being served or unservable; the same tree if it is
-     * already set.
+     * Returns the CRD with the Established condition, or with NonStructuralSchema if it cannot be
+     * served; the same tree if nothing changes.
      *
      * @param failure why the CRD cannot be served; empty if it can
      */

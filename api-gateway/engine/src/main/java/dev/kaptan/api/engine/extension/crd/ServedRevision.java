@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.extension.crd;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The revision of the store up to which this server serves CustomResourceDefinitions. */
+/** Tracks the store revision up to which this server serves CRDs, and lets requests wait for it. */
 final class ServedRevision {
 
     private long revision;

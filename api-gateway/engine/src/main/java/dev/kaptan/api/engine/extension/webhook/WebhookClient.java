@@ -125,7 +125,9 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
         return response.body();
     }
 
-    /** Services bypass the proxy, because they resolve to Pod IPs in any range. */
+    /**
+     * Returns the HTTP proxy settings. Services bypass the proxy, because they resolve to Pod IPs.
+     */
     private ProxyEnvironment proxies(WebhookEndpoint endpoint) {
         return endpoint.serverName().endsWith(".svc") ? ProxyEnvironment.NONE : proxies;
     }

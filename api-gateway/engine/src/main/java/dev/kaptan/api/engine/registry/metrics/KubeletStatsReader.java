@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface KubeletStatsReader {
 
-    /** For a server that cannot reach any node. */
+    /** Fails every call; for a server without kubelet credentials. */
     KubeletStatsReader NONE =
             (nodeName, host, port) -> {
                 throw new IOException("this server has no credentials for node agents");

@@ -19,8 +19,8 @@ record NodeMeasurement(NodeSample before, NodeSample now) {
     }
 
     /**
-     * Falls back to the sum of the Pods if the node's counter decreased, as happens when it sums
-     * containers and one has exited.
+     * Returns the node's usage, or the sum of its Pods if its counter decreased, which can happen
+     * when a container exits.
      */
     ResourceUsage node() {
         var usage = now.node().since(before.node());

@@ -20,7 +20,7 @@ import java.time.Duration;
 /** Serves list requests from the watch cache, at the requested revision. */
 public final class ListHandler {
 
-    /** Upstream compacts its store every five minutes, regardless of write activity. */
+    /** Matches upstream's five-minute compaction interval, which expires continue tokens. */
     private static final Duration CONTINUE_TOKEN_LIFETIME = Duration.ofMinutes(5);
 
     private final ResponseEncoder encoder;

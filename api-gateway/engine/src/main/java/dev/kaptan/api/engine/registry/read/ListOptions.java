@@ -34,7 +34,7 @@ public record ListOptions(
         boolean bookmarks,
         @Nullable Boolean sendInitialEvents) {
 
-    /** {@code resourceVersionMatch=}. */
+    /** The {@code resourceVersionMatch} parameter. */
     public enum ResourceVersionMatch {
         UNSET,
         EXACT,
@@ -54,8 +54,8 @@ public record ListOptions(
     }
 
     /**
-     * resourceVersion 0 requests the cached state, which is returned in full because upstream's
-     * cache does not paginate.
+     * Returns whether resourceVersion is 0. Such lists are not paginated, like those from
+     * upstream's watch cache.
      */
     private boolean fromCache() {
         return revision != null && revision == 0;

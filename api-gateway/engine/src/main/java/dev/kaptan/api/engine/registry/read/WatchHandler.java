@@ -59,7 +59,10 @@ public final class WatchHandler {
                 : MIN_TIMEOUT_SECONDS + random.nextInt(MIN_TIMEOUT_SECONDS);
     }
 
-    /** Subscribes only here, so that a watch that the HTTP layer never starts leaks nothing. */
+    /**
+     * Subscribes and streams the events. Subscribing this late avoids a leak if the HTTP layer
+     * never starts the watch.
+     */
     private void copy(
             WatchCache cache,
             ListOptions options,

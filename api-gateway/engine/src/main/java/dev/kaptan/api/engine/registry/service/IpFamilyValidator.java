@@ -44,7 +44,10 @@ final class IpFamilyValidator {
         }
     }
 
-    /** The endpoints of a headless Service without a selector may have any address. */
+    /**
+     * Returns whether IP families are irrelevant: for ExternalName Services and headless ones
+     * without a selector.
+     */
     private static boolean needsNoAddress(ObjectNode spec) {
         return Json.text(spec, "type").equals("ExternalName")
                 || Json.text(spec, "clusterIP").equals("None") && spec.path("selector").isEmpty();

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * IP allocations in the format of servers that predate IPAddress objects. Such servers may still
- * run for an hour after a server that finds their allocations has started. During that time both
- * formats are written, so that neither version allocates an IP that the other has assigned.
+ * IP allocations in the format of Kaptan versions that predate IPAddress objects. If any exist at
+ * startup, both formats are written for one hour, so that old and new servers never allocate the
+ * same IP during an upgrade.
  */
 final class LegacyIpAllocations {
 

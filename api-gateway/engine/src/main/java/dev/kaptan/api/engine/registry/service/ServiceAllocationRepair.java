@@ -15,7 +15,10 @@ import java.util.Map;
 /** Reconciles IP and node port allocations with the Services that exist. */
 final class ServiceAllocationRepair {
 
-    /** An allocation without a Service may belong to a creation in progress on another server. */
+    /**
+     * How long an allocation without a Service is kept, because another server may still be
+     * creating the Service.
+     */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     /** The same interval as upstream's {@code repairip}. */

@@ -328,8 +328,8 @@ public final class ServiceAllocator implements Allocator {
     }
 
     /**
-     * Reconciles allocations with Services after a crash between the two writes, and creates
-     * IPAddresses for Services of earlier versions. Later calls repair only every few minutes.
+     * Reconciles allocations with Services, which may differ after a crash or an upgrade. Does
+     * nothing if it ran in the last few minutes.
      */
     public void repair() {
         if (repair.isDue()) {

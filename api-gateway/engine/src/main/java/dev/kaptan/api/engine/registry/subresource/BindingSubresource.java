@@ -100,7 +100,7 @@ public final class BindingSubresource {
     private ObjectNode bound(WriteTarget target, ObjectNode pod, ObjectNode binding) {
         requireBindable(target, pod);
         ObjectNode bound = pod.deepCopy();
-        // Both are optional; if set, they act as preconditions on the Pod.
+        // The Binding's UID and resourceVersion, if set, act as preconditions on the Pod.
         MetadataFields.of(bound)
                 .put("uid", MetadataFields.uid(binding))
                 .put("resourceVersion", Json.text(binding, "metadata", "resourceVersion"));
@@ -132,7 +132,7 @@ public final class BindingSubresource {
         return ApiException.conflict("", "pods/binding", target.name(), explanation);
     }
 
-    /** Upstream copies labels, too, since v1.35 (KEP-4742). */
+    /** Copies a Binding's annotations or labels to the Pod, as upstream does (KEP-4742). */
     private static void copy(String field, ObjectNode binding, ObjectNode pod) {
         var entries = Json.objectAt(binding, "metadata", field);
         if (entries != null && !entries.isEmpty()) {

@@ -69,7 +69,10 @@ public final class EvictionSubresource {
         return ResponseEncoder.tree(201, status, format, warnings);
     }
 
-    /** As upstream, webhooks also see a dry run in {@code deleteOptions}. */
+    /**
+     * Checks the Eviction's name, and copies a dry run into {@code deleteOptions} so that webhooks
+     * see it, as upstream does.
+     */
     private static void prepare(WriteTarget target, ObjectNode eviction) {
         if (!MetadataFields.name(eviction).equals(target.name())) {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");

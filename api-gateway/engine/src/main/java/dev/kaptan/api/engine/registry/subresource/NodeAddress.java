@@ -20,9 +20,8 @@ import java.util.List;
 public record NodeAddress(String name, String host, int port, String nodeHost) {
 
     /**
-     * A kubelet on the gateway's host may listen only on loopback, which Pods cannot use to reach
-     * it. Only loopback addresses are read from this annotation; all others come from the Node's
-     * status.
+     * The Node annotation with the address of a kubelet that listens only on loopback on the
+     * gateway's host. Other addresses in it are ignored.
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
@@ -32,7 +31,7 @@ public record NodeAddress(String name, String host, int port, String nodeHost) {
     private static final List<String> PREFERRED =
             List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
 
-    /** Preferred because a Hostname may not resolve, whereas an IP address needs no lookup. */
+    /** The address types that are tried first, because they need no DNS lookup. */
     private static final List<String> RESOLVABLE = List.of("InternalIP", "ExternalIP");
 
     /**

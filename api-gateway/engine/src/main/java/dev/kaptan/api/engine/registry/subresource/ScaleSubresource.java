@@ -97,8 +97,8 @@ public final class ScaleSubresource {
     }
 
     /**
-     * Applies to the parent object's replicas field, so conflicts are checked against that object's
-     * field managers.
+     * Runs server-side apply on the parent object's replicas field, so that conflicts are checked
+     * against its field managers.
      */
     private WriteResult apply(ServedResource resource, ScaleView view, ApiRequest request) {
         var form =
@@ -108,7 +108,8 @@ public final class ScaleSubresource {
     }
 
     private ObjectNode configuration(Kind kind, ScaleView view, ObjectNode scale) {
-        // Decoding drops a zero replica count, which an apply configuration may still own.
+        // Checks for replicas before decoding, which drops a zero count that the field manager may
+        // own.
         boolean counts = Json.at(scale, "spec", "replicas").isNumber();
         ObjectNode checked = ObjectDecoder.check(scaleKind, scale, FieldValidation.IGNORE).object();
         ObjectNode config =

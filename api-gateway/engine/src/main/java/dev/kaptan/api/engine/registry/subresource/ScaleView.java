@@ -102,7 +102,10 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
                 shown(write.requireObject()), shown(Objects.requireNonNull(write.old())));
     }
 
-    /** Upstream omits a zero replica count, and policies test for that with {@code has()}. */
+    /**
+     * Returns the Scale that admission sees. As upstream, it omits zero replicas, which policies
+     * test with {@code has()}.
+     */
     private ObjectNode shown(ObjectNode object) {
         ObjectNode scale = of(object);
         if (replicas(scale) == 0) {

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 
-/** {@code serviceaccounts/token}: issues tokens (TokenRequest). */
+/** Serves {@code serviceaccounts/token}, which issues tokens for TokenRequests. */
 public final class TokenSubresource {
 
     private static final long DEFAULT_SECONDS = 3600;

@@ -80,8 +80,8 @@ public record DeletionOptions(
     }
 
     /**
-     * Returns the options with the resourceVersion precondition advanced past the server's own
-     * update.
+     * Returns the options with any resourceVersion precondition set to the revision of the server's
+     * own update.
      */
     public DeletionOptions after(StoredObject change) {
         return resourceVersion.isEmpty()

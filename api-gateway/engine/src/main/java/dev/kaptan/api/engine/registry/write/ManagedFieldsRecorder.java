@@ -23,7 +23,7 @@ final class ManagedFieldsRecorder {
         return new FieldManager(resource::convert, writer, ignored(target, writeScope));
     }
 
-    /** Fields that this write cannot change are restored later, so it must not own them. */
+    /** Returns the fields that this write must not own, because it cannot change them. */
     private static String[] ignored(WriteTarget target, WriteScope writeScope) {
         boolean separate = target.resource().kind().subresource("status") != null;
         return switch (writeScope) {
@@ -33,7 +33,10 @@ final class ManagedFieldsRecorder {
         };
     }
 
-    /** A subresource that computes its own change leaves the field owners unchanged. */
+    /**
+     * Updates the field owners, unless they are already recorded or a subresource computed the
+     * change.
+     */
     static void update(PendingWrite pendingWrite, Clock clock) {
         if (!pendingWrite.recorded() && pendingWrite.writeScope() != WriteScope.AS_COMPUTED) {
             manager(pendingWrite.target(), pendingWrite.writeScope(), clock)

@@ -31,8 +31,8 @@ public final class ObjectDeletion {
     private static final int ATTEMPTS = 50;
 
     /**
-     * A hundred years, in seconds. Clients may request any grace period, but Go clients cannot
-     * parse a year after 9999. Upstream's timestamp overflows into some other year instead.
+     * The longest grace period, 100 years, because Go clients cannot parse a year after 9999.
+     * Upstream has no limit, and its timestamp overflows.
      */
     private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
 
@@ -68,7 +68,10 @@ public final class ObjectDeletion {
         return delete(target, options, AdmissionView.OBJECT);
     }
 
-    /** Like {@link #delete(WriteTarget, DeletionOptions)}, with admission seeing another kind. */
+    /**
+     * Like {@link #delete(WriteTarget, DeletionOptions)}, but presents the object to admission
+     * through a view.
+     */
     public DeletionResult delete(WriteTarget target, DeletionOptions options, AdmissionView view) {
         StoredObject old = target.resource().read(target.key());
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
@@ -138,7 +141,7 @@ public final class ObjectDeletion {
         }
     }
 
-    /** A repeated delete may only shorten the remaining grace period. */
+    /** Applies the grace period of a repeated delete, but only if it is shorter. */
     private static void shortenGrace(ObjectNode object, @Nullable Long requested) {
         ObjectNode metadata = MetadataFields.of(object);
         long period = metadata.path("deletionGracePeriodSeconds").asLong(0);

@@ -10,8 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Drops repeated owner references and warns of them, as upstream does. Some operators append theirs
- * in every reconciliation.
+ * Drops duplicate owner references with a warning, as upstream does. Some operators append their
+ * reference on every reconciliation.
  */
 final class OwnerReferenceDeduplicator {
 

@@ -68,7 +68,6 @@ public final class ServerSideApplyHandler {
     public record ApplyConversion(
             Kind kind, UnaryOperator<ObjectNode> conversion, AdmissionView view) {}
 
-    /** Applies the body of a request. */
     public WriteResult apply(
             ServedResource resource,
             ApiRequest request,
@@ -153,7 +152,7 @@ public final class ServerSideApplyHandler {
         private final List<String> forbidden;
 
         /**
-         * @param forbidden strict decoding errors in a configuration that is otherwise applicable
+         * @param forbidden strict decoding errors, which reject the request
          */
         ApplyChange(
                 WriteTarget target,

@@ -20,7 +20,7 @@ public interface UpdateFunction {
      */
     ObjectNode apply(@Nullable ObjectNode old);
 
-    /** Whether the change itself records field managers. */
+    /** Returns whether {@link #apply} updates {@code managedFields} itself. */
     default boolean recordsFields() {
         return false;
     }

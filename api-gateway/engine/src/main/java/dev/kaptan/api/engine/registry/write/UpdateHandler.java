@@ -47,7 +47,10 @@ public final class UpdateHandler {
         return encoder.object(result.code(), resource.kind(), result.object(), format, warnings);
     }
 
-    /** A request with a resourceVersion or uid refers to an existing object. */
+    /**
+     * Returns whether the PUT may create the object: the kind allows it, and the body has no
+     * resourceVersion or UID.
+     */
     private static boolean mayCreate(ServedResource resource, ObjectNode body) {
         return resource.kind().strategy().allowsCreateOnUpdate()
                 && StoredJson.revisionOf(body) == 0

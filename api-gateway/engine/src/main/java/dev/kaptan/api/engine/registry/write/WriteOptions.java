@@ -36,8 +36,8 @@ record WriteOptions(ObjectNode fields) {
     }
 
     /**
-     * As upstream, a patch gets the options of the update or create that it causes. A connection
-     * has none.
+     * Returns CreateOptions or UpdateOptions, also for a patch, as upstream does; empty for
+     * CONNECT.
      */
     ObjectNode json(Operation operation) {
         if (operation == Operation.CONNECT) {

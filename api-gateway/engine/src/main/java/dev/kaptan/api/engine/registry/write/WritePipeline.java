@@ -24,7 +24,10 @@ import java.util.random.RandomGenerator;
  */
 public final class WritePipeline {
 
-    /** Upstream's {@code MaxRetryWhenPatchConflicts} is 5; writes here are cheaper to repeat. */
+    /**
+     * The attempts per write on conflict. Upstream's {@code MaxRetryWhenPatchConflicts} is 5;
+     * retries are cheaper here.
+     */
     private static final int ATTEMPTS = 50;
 
     /** The number of names tried for a {@code generateName}, as upstream (KEP-4420). */
@@ -130,8 +133,8 @@ public final class WritePipeline {
     }
 
     /**
-     * Like {@link #write(WriteTarget, WriteScope, UpdateFunction)}, with admission seeing another
-     * kind.
+     * Like {@link #write(WriteTarget, WriteScope, UpdateFunction)}, but presents the object to
+     * admission through a view.
      */
     public WriteResult write(
             WriteTarget target,
@@ -145,8 +148,8 @@ public final class WritePipeline {
                 var effects = new WriteSideEffects();
                 switch (attempt(target, writeScope, view, updateFunction, old, effects)) {
                     case ConditionalWriteResult.Done(StoredObject stored) -> {
-                        // A no-op write does no compare-and-set, so its base state may have been
-                        // stale.
+                        // A no-op write skips the compare-and-set, so check that the cached object
+                        // was not stale.
                         boolean sure = newest || stored.revision() != revision(old);
                         StoredObject now = sure ? old : target.resource().read(target.key());
                         if (revision(now) == revision(old)) {

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
- * The ordered steps of a write that follow the client's change. Policies see the complete object,
+ * The pipeline steps that run after the update function. Policies see the complete object,
  * including prepared and allocated fields. As upstream, field owners are recorded before admission,
  * so that clients do not own what admission adds.
  */

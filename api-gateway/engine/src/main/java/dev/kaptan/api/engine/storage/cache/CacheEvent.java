@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A change to one object. Its frames are encoded once for all watchers. Its memory is accounted
- * from creation until the event window and all queues have released it.
+ * A change to one object. It is encoded once for all watchers, and counts against the memory budget
+ * until the event history and all watcher queues release it.
  */
 final class CacheEvent {
 
@@ -24,10 +24,7 @@ final class CacheEvent {
     private final EventMemoryBudget.ResourceShare memory;
     private final AtomicInteger refCount = new AtomicInteger(1);
 
-    /**
-     * Weak references, so that frames live only while a watcher writes them and not as long as the
-     * window.
-     */
+    /** The encoded frames, held weakly so that they live only while a watcher is writing them. */
     private final Map<FrameKey, WeakReference<byte[]>> frames = HashMap.newHashMap(1);
 
     /**

@@ -17,7 +17,7 @@ public final class CacheSyncLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSyncLoop.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** Reconciles the current state. */
+    /** One pass of the loop. */
     @FunctionalInterface
     public interface SyncFunction {
 

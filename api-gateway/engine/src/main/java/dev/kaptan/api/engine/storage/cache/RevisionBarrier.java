@@ -5,8 +5,8 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.service.concurrent.CoalescedCall;
 
 /**
- * Reads the store's current revision, once for all concurrent requests. Caches learn the revision
- * from the progress notification that follows.
+ * Reads the store's current revision, once for all concurrent callers, and requests a progress
+ * notification so that the watch caches reach that revision.
  */
 public final class RevisionBarrier {
 

@@ -65,7 +65,10 @@ public final class SelectableFieldIndex {
         return List.copyOf(values);
     }
 
-    /** An object that cannot be converted still matches selectors on other fields. */
+    /**
+     * Converts the object; returns an empty one on failure, so that selectors on other fields still
+     * match.
+     */
     private static ObjectNode served(StorageConversion form, ObjectNode stored) {
         try {
             return form.fromStored(stored);

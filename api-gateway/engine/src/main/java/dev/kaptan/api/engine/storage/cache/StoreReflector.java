@@ -61,7 +61,7 @@ final class StoreReflector implements AutoCloseable {
         BlockingIoThreads.builder().name("feed " + prefix).start(this::connect);
     }
 
-    /** How many pages of lists the store has returned so far. */
+    /** Returns the number of list pages read from the store so far. */
     int pages() {
         return pages;
     }
@@ -150,7 +150,8 @@ final class StoreReflector implements AutoCloseable {
                 changeSink.apply(revision, events);
                 failures = 0;
             } catch (StoreException unreadable) {
-                // fetching an encryption key can be slow, and must not block other watches again
+                // Relist instead of resuming, so that a slow encryption key fetch does not block
+                // other watches again.
                 listed = false;
                 failed(unreadable);
             }

@@ -52,12 +52,12 @@ public final class WatchCache implements AutoCloseable {
     private long revision;
 
     /**
-     * The revision of the newest event. Only this can detect duplicates, because etcd before 3.4.25
-     * and 3.5.8 may report progress ahead of pending events.
+     * The revision of the newest event. Used to detect duplicates, because etcd before 3.4.25 and
+     * 3.5.8 may report progress ahead of pending events.
      */
     private long newestEvent;
 
-    /** The newest revision that this process has written and that readers should still wait for. */
+    /** The revision of this process's latest write, for which {@link #withOwnWrites} waits. */
     private long written;
 
     private boolean closed;
@@ -190,9 +190,8 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Times out after three seconds if the store has not reached the revision either. Otherwise
-     * only this cache is behind, for example on an overloaded host, and the timeout is 30 seconds.
-     * Each page of the initial list resets the timeout, because listing a full store takes longer.
+     * Waits until the cache reaches the revision: for three seconds if the store has not reached it
+     * either, otherwise for 30 seconds. Each page of the initial list resets the timeout.
      */
     private void await(long targetRevision) {
         requireOpen();
@@ -219,7 +218,9 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /** A closed cache receives no updates: its resource has a new cache or is no longer served. */
+    /**
+     * Fails if the cache is closed, because its resource has a new cache or is no longer served.
+     */
     private void requireOpen() {
         if (closed) {
             throw ApiException.serviceUnavailable(
@@ -343,7 +344,9 @@ public final class WatchCache implements AutoCloseable {
             return withRevision(LongSupplier::getAsLong);
         }
 
-        /** Ends all watches, because the intervening events are unknown. Their clients relist. */
+        /**
+         * Replaces the contents and ends all watches, because the events in between are unknown.
+         */
         @Override
         public void replace(long listed, List<Entry> entries) {
             OrderStatisticTree<String, CachedObject> fresh =
@@ -365,7 +368,7 @@ public final class WatchCache implements AutoCloseable {
             }
         }
 
-        /** Events are decoded before the lock is taken; those of one revision appear together. */
+        /** Applies the events of one revision atomically, decoding them outside the lock. */
         @Override
         public void apply(long eventRevision, List<Event> events) {
             List<KeyChange> changes = events.stream().map(this::decoded).toList();

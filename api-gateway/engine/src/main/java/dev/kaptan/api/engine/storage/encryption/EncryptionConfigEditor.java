@@ -49,7 +49,7 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * Returns whether only KMS plugins encrypt writes, which rotate keys on their own.
+     * Returns whether all encryption on write uses KMS plugins, which rotate their own keys.
      *
      * @throws IllegalArgumentException if the file is invalid
      */
@@ -149,7 +149,7 @@ public final class EncryptionConfigEditor {
             return provider + "/" + Json.text(keys.get(index), "name");
         }
 
-        /** Compares whole keys, because two keys may have the same name. */
+        /** Adds the needed keys that are missing. Compares whole keys, because names may repeat. */
         void addKeysFrom(ProviderKeys source, Set<String> needed) {
             for (int i = 0; i < source.keys.size(); i++) {
                 var key = source.keys.get(i);

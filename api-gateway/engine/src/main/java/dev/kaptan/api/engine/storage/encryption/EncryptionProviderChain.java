@@ -22,7 +22,7 @@ import java.util.List;
 record EncryptionProviderChain(
         @Nullable EncryptionKey writer, List<EncryptionKey> keys, boolean readsPlain) {
 
-    /** For resources that no rule covers. */
+    /** The plaintext chain, for resources that no rule covers. */
     static final EncryptionProviderChain NONE = new EncryptionProviderChain(null, List.of(), true);
 
     /** The prefix of every encrypted value, regardless of the provider. */

@@ -7,7 +7,9 @@ import java.time.Duration;
 @FunctionalInterface
 public interface KmsPluginConnector {
 
-    /** For callers that read a configuration without using its plugins. */
+    /**
+     * Returns placeholder keys, for callers that read a configuration without using its plugins.
+     */
     KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new UnreachableKmsKey(name);
 
     /**

@@ -26,7 +26,10 @@ import java.util.function.Predicate;
  */
 public final class ReloadingEncryptionConfig implements ValueTransformer {
 
-    /** How long a server may keep writing with the previous keys. */
+    /**
+     * The interval between checks of the file, during which a server may still write with the
+     * previous keys.
+     */
     public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingEncryptionConfig.class);

@@ -41,7 +41,8 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
     }
 
     /**
-     * The stabilization window is not defaulted here, because its default is a controller setting.
+     * Defaults the scale-down rules, except the stabilization window, whose default is a controller
+     * setting.
      */
     private static void defaultScaleDown(ObjectNode rules) {
         defaultSelectPolicy(rules);

@@ -39,7 +39,7 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
 
     @Override
     public List<Cause> validateCreate(ObjectNode autoscaler) {
-        // Metrics and behavior are validated in the storage version.
+        // Validate as v2, which has fields for the metrics and behavior.
         return HpaValidation.validate(new HpaV1Conversion().toStored(autoscaler));
     }
 

@@ -91,10 +91,7 @@ final class HpaV1AnnotationReader {
         return source;
     }
 
-    /**
-     * In v1 the target values are siblings of the metric, and their field names determine the
-     * target type.
-     */
+    /** Builds a v2 metric target from v2 fields or from v1 fields such as {@code targetValue}. */
     private static ObjectNode target(JsonNode written) {
         ObjectNode target = Json.object();
         copyQuantity(either(written, "value", "targetValue"), "value", target);
@@ -110,7 +107,9 @@ final class HpaV1AnnotationReader {
         return target.put("type", written.path("type").asString(type));
     }
 
-    /** Upstream writes these field names capitalized and reads either spelling. */
+    /**
+     * Parses the scaling behavior, also accepting the capitalized field names that upstream writes.
+     */
     private static ObjectNode behavior(JsonNode written) {
         require(written.isObject(), written);
         ObjectNode behavior = Json.object();

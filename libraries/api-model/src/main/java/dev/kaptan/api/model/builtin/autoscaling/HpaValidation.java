@@ -39,7 +39,9 @@ final class HpaValidation {
         return errors.causes();
     }
 
-    /** ReplicationController is the only scalable kind in the core group. */
+    /**
+     * Requires an API group in {@code scaleTargetRef.apiVersion}, except for ReplicationController.
+     */
     private static void validateApiVersion(JsonNode target, FieldErrors errors) {
         String path = "spec.scaleTargetRef.apiVersion";
         String version = target.path("apiVersion").asString("");

@@ -92,7 +92,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         return NameValidation.pathSegment(name);
     }
 
-    /** The spec is immutable, because the signer relies on the approved content. */
+    /** Restores the old spec, which is immutable because the signer relies on what was approved. */
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);

@@ -38,7 +38,8 @@ final class CsrConditionValidation {
     }
 
     /**
-     * @param old the stored request, whose existing errors are tolerated
+     * @param old the stored request; if its conditions are already invalid, only their removal is
+     *     rejected
      */
     static void validate(ObjectNode request, ObjectNode old, FieldErrors errors) {
         var before = new FieldErrors();

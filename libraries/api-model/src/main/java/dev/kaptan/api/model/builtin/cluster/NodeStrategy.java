@@ -50,7 +50,7 @@ public final class NodeStrategy implements KindStrategy {
         Set<String> seen = new HashSet<>();
         List<ObjectNode> taints = Json.objectsAt(node, "spec", "taints");
         for (int i = 0; i < taints.size(); i++) {
-            // Upstream reports the legacy path that taints had before they became a field.
+            // Report errors under metadata.taints, the legacy path that upstream uses.
             validateTaint(taints.get(i), "metadata.taints[" + i + "]", seen, errors);
         }
         validatePodCidrs(node.path("spec"), errors);
@@ -58,8 +58,8 @@ public final class NodeStrategy implements KindStrategy {
     }
 
     /**
-     * If {@code podCIDR} and {@code podCIDRs} differ, the older field wins, as in upstream's
-     * conversion.
+     * Validates the Pod CIDRs. As upstream, {@code podCIDR} overrides {@code podCIDRs} if they
+     * differ.
      */
     private static void validatePodCidrs(JsonNode spec, FieldErrors errors) {
         String first = spec.path("podCIDR").asString("");

@@ -49,7 +49,7 @@ final class SignerNameValidation {
         }
     }
 
-    /** Reports only the first invalid label. */
+    /** Validates each dot-separated label, reporting only the first invalid one. */
     private static void validateLabels(
             String path, String part, Function<String, List<String>> rule, FieldErrors errors) {
         for (String label : part.split("\\.", -1)) {

@@ -1,6 +1,6 @@
 /**
- * Defaulting and validation of Nodes, Namespaces, Leases and ServiceAccounts. This package does not
- * watch them.
+ * Defaulting and validation of Nodes, Namespaces, Leases, CertificateSigningRequests and
+ * ComponentStatuses.
  */
 @NullMarked
 package dev.kaptan.api.model.builtin.cluster;

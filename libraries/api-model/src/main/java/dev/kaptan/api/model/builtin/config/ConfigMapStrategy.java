@@ -22,7 +22,7 @@ public final class ConfigMapStrategy implements KindStrategy {
             }
         }
         if (size > ConfigDataValidation.MAX_BYTES) {
-            // Upstream prints an unnamed field path this way, and users search for the message.
+            // Use "[]" as the field path, to match upstream's message.
             errors.tooLong("[]", ConfigDataValidation.MAX_BYTES);
         }
         return errors.causes();

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class ResourceClaimValidation {
 
-    /** Upstream's limits, which bound the scheduler's work. */
+    /** Upstream's limits on list sizes, which bound the scheduler's work. */
     private static final int MAX_ITEMS = 32;
 
     private static final int MAX_ALTERNATIVES = 8;

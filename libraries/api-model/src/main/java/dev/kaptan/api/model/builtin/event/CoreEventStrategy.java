@@ -24,7 +24,7 @@ public final class CoreEventStrategy implements KindStrategy {
         Json.ensureObject(event, "involvedObject");
     }
 
-    /** Legacy clients name Events after objects of any kind. */
+    /** Accepts any path segment, because Event names derive from object names of any kind. */
     @Override
     public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
@@ -41,8 +41,8 @@ public final class CoreEventStrategy implements KindStrategy {
     }
 
     /**
-     * An Event about a namespaced object must be in that object's namespace, unless it has an
-     * {@code eventTime}. Other Events belong in {@code default}.
+     * Requires an Event without {@code eventTime} to be in its object's namespace. Events about
+     * cluster-scoped objects must be in {@code default} or {@code kube-system}.
      */
     static List<Cause> validateNamespace(ObjectNode event, String referenceField) {
         var errors = new FieldErrors();

@@ -90,7 +90,8 @@ final class AdmissionRuleValidation {
             String text = resources.get(i).asString("");
             int slash = text.indexOf('/');
             if (slash < 0) {
-                // Like upstream, considers only the last one.
+                // As upstream, only the last resource without a subresource is checked against the
+                // wildcard.
                 plain = !text.equals("*");
                 continue;
             }

@@ -51,7 +51,10 @@ public final class ApiServiceStrategy extends StatusStrategy {
         return false;
     }
 
-    /** The core group's APIService is named {@code v1.}, with a trailing dot. */
+    /**
+     * Accepts any path segment, because the core group's APIService is named {@code v1.} with a
+     * trailing dot.
+     */
     @Override
     public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);

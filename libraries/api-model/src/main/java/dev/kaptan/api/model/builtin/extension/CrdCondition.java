@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** A condition in the status of a CustomResourceDefinition. */
+/**
+ * A status condition of a CRD, an APIService or a FlowSchema, with methods that read and write it
+ * as JSON.
+ */
 public record CrdCondition(String type, boolean active, String reason, String message) {
 
     public static final String NAMES_ACCEPTED = "NamesAccepted";
@@ -18,14 +21,14 @@ public record CrdCondition(String type, boolean active, String reason, String me
     public static final String NON_STRUCTURAL = "NonStructuralSchema";
     public static final String APPROVED = "KubernetesAPIApprovalPolicyConformant";
 
-    /** Returns whether the CRD's condition of the given type has the status True. */
+    /** Returns whether the object's condition of the given type has the status True. */
     public static boolean isTrue(ObjectNode crd, String type) {
         return Json.objectsAt(crd, "status", "conditions").stream()
                 .filter(each -> each.path("type").asString("").equals(type))
                 .anyMatch(each -> each.path("status").asString("").equals("True"));
     }
 
-    /** Returns whether the CRD has exactly this condition. */
+    /** Returns whether the object has exactly this condition. */
     public boolean isPresentIn(ObjectNode crd) {
         return Json.objectsAt(crd, "status", "conditions").stream().anyMatch(this::equals);
     }
@@ -41,7 +44,9 @@ public record CrdCondition(String type, boolean active, String reason, String me
         return active ? "True" : "False";
     }
 
-    /** Sets the condition on a CRD. The last transition time changes only if the status changes. */
+    /**
+     * Sets the condition on an object. The last transition time changes only if the status changes.
+     */
     public void setOn(ObjectNode crd, Instant now) {
         ObjectNode json =
                 Json.objectsAt(crd, "status", "conditions").stream()
@@ -67,7 +72,7 @@ public record CrdCondition(String type, boolean active, String reason, String me
                 .addObject();
     }
 
-    /** Removes the condition of the given type from a CRD. */
+    /** Removes the condition of the given type from an object. */
     public static void remove(ObjectNode crd, String type) {
         if (Json.at(crd, "status", "conditions") instanceof ArrayNode conditions) {
             conditions.removeIf(each -> each.path("type").asString("").equals(type));

@@ -66,7 +66,7 @@ public final class CrdStrategy extends SpecStatusStrategy {
         rules.recordStorageVersion(crd);
     }
 
-    /** A status update may change metadata, because finalizers are removed that way. */
+    /** Restores only the spec, because finalizers are removed through status updates. */
     @Override
     public void prepareForStatusUpdate(ObjectNode crd, ObjectNode old) {
         StrategySteps.restoreField(crd, old, "spec");
@@ -77,7 +77,10 @@ public final class CrdStrategy extends SpecStatusStrategy {
         return rules.validateStatusUpdate(crd);
     }
 
-    /** Keeps the generation, which counts only spec changes. */
+    /**
+     * Adds the cleanup finalizer and the Terminating condition, without incrementing the
+     * generation.
+     */
     @Override
     public void prepareForDeletion(ObjectNode crd, ObjectNode old, Instant now) {
         StrategySteps.restoreMetadataField(crd, old, "generation");

@@ -49,7 +49,7 @@ public final class MutatingPolicyStrategy extends GenerationStrategy {
             case "ApplyConfiguration" ->
                     requireOnly("applyConfiguration", "jsonPatch", mutation, path, errors);
             default -> {
-                // The kind's schema rejects other values.
+                // Schema validation rejects any other patchType.
             }
         }
     }

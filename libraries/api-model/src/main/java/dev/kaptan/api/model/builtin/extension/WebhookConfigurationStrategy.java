@@ -78,7 +78,9 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
                 webhook.path("admissionReviewVersions"), path + "admissionReviewVersions", errors);
     }
 
-    /** Upstream's {@code IsFullyQualifiedName}. */
+    /**
+     * Requires a domain with at least three segments, like upstream's {@code IsFullyQualifiedName}.
+     */
     private static void validateName(String name, String path, FieldErrors errors) {
         List<String> wrong = NameValidation.dnsSubdomain(name);
         if (name.isEmpty()) {

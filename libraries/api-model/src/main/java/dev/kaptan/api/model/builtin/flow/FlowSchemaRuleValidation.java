@@ -138,7 +138,10 @@ final class FlowSchemaRuleValidation {
         }
     }
 
-    /** Returns whether the list has specific entries, rather than none or a wildcard. */
+    /**
+     * Requires a non-empty list in which a wildcard stands alone. Returns whether it has specific
+     * entries.
+     */
     private static boolean validateWildcardList(
             JsonNode values, String path, String missing, String things, FieldErrors errors) {
         if (values.isEmpty()) {

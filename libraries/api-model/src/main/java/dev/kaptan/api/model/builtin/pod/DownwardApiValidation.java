@@ -34,7 +34,7 @@ final class DownwardApiValidation {
                     "metadata.namespace",
                     "metadata.uid");
 
-    /** Fields that upstream has a field label for, but does not allow in every context. */
+    /** Pod fields that upstream recognizes but reports as unsupported in the downward API. */
     private static final Set<String> OTHER_LABELS =
             Set.of("spec.restartPolicy", "spec.schedulerName", "status.phase");
 

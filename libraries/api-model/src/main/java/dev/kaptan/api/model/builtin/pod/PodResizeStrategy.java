@@ -81,7 +81,10 @@ final class PodResizeStrategy implements SubresourceStrategy {
         return errors.causes();
     }
 
-    /** Kubelets that support resizing report the resources of running containers. */
+    /**
+     * Returns whether the kubelet supports resizing, which it shows by reporting running
+     * containers' resources.
+     */
     private static boolean nodeCanResize(ObjectNode pod) {
         return Json.objectsAt(pod, "status", "containerStatuses").stream()
                 .filter(status -> Json.at(status, "state", "running").isObject())

@@ -113,8 +113,7 @@ final class PodSchedulingValidation {
     }
 
     /**
-     * Two constraints with the same {@code topologyKey} and {@code whenUnsatisfiable} are reported
-     * at the first one.
+     * Validates the constraints. As upstream, a duplicate is reported at its earlier occurrence.
      */
     private static void validateTopologySpread(
             List<ObjectNode> constraints, String path, FieldErrors errors) {

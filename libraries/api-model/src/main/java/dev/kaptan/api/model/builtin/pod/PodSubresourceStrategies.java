@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Strategies for the subresources that change Pod fields which a normal update cannot change. */
+/** Provides the strategies of Pod subresources, and the steps that they share. */
 final class PodSubresourceStrategies {
 
     private PodSubresourceStrategies() {}
@@ -40,7 +40,7 @@ final class PodSubresourceStrategies {
         return errors.causes();
     }
 
-    /** Resets the Pod to its old state, except for the fields that identify it and its version. */
+    /** Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion. */
     static void resetToOld(ObjectNode pod, ObjectNode old) {
         var version = pod.path("metadata").path("resourceVersion").deepCopy();
         StrategySteps.restoreField(pod, old, "metadata");

@@ -11,7 +11,7 @@ final class AllocatedServiceFields {
 
     private AllocatedServiceFields() {}
 
-    /** Modifies {@code spec}. */
+    /** Copies the omitted allocated fields from {@code old} into {@code spec}. */
     static void carryOver(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(spec) && hasClusterIp(old)) {
             List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")

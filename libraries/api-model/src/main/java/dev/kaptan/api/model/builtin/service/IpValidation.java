@@ -4,7 +4,9 @@ import dev.kaptan.helpers.net.IpAddress;
 
 import java.util.List;
 
-/** Upstream's validation messages for IP addresses and CIDRs. */
+/**
+ * Validates endpoint and external IPs, and provides upstream's messages for invalid IPs and CIDRs.
+ */
 public final class IpValidation {
 
     public static final String INVALID_MESSAGE =

@@ -19,7 +19,7 @@ final class ServiceTypeChange {
 
     private ServiceTypeChange() {}
 
-    /** Modifies {@code spec}. */
+    /** Removes the unsupported fields from {@code spec} in place. */
     static void dropFields(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(old) && !hasClusterIp(spec)) {
             if (isUnchanged(spec, old, "clusterIP") && isUnchanged(spec, old, "clusterIPs")) {

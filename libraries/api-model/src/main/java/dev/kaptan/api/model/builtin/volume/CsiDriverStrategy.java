@@ -17,7 +17,7 @@ public final class CsiDriverStrategy extends GenerationStrategy {
 
     private static final int MAX_NAME_LENGTH = 63;
 
-    /** In seconds. */
+    /** The minimum {@code expirationSeconds} of a token request. */
     private static final long MIN_TOKEN_EXPIRATION = 600;
 
     @Override

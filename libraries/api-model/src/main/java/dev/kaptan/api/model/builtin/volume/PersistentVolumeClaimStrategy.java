@@ -34,7 +34,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         if (claim.get("spec") instanceof ObjectNode spec) {
             JsonNode before = old.path("spec");
             if (!before.has("dataSource") && !before.has("dataSourceRef")) {
-                // a client may resubmit the manifest that it created the claim with
+                // Drop it as on create, so that a client can resubmit its original manifest.
                 ClaimDataSources.dropUnknown(spec);
             }
             ClaimDataSources.align(spec);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The strategy for StorageClasses, whose allowed topologies must be distinct. */
+/** The strategy for StorageClasses. */
 public final class StorageClassStrategy implements KindStrategy {
 
     private static final KindStrategy IMMUTABLE_FIELDS =

@@ -48,8 +48,7 @@ final class JobSpecValidation {
     }
 
     /**
-     * A failure policy requires {@code Failed}, because it may still apply to terminating Pods
-     * (KEP-3939).
+     * Requires {@code podReplacementPolicy: Failed} if the Job has a Pod failure policy (KEP-3939).
      */
     private static void validateReplacementPolicy(JsonNode spec, String path, FieldErrors errors) {
         String policy = spec.path("podReplacementPolicy").asString("Failed");

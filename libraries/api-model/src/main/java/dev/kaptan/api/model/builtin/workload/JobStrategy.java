@@ -35,8 +35,8 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     /**
-     * A Job without labels gets those of its template. As in upstream, both share one map until the
-     * Job is stored, so the Job also gets the template's generated labels.
+     * Gives a Job without labels its template's label map. As upstream, the map is shared, so the
+     * Job also gets the generated labels.
      */
     private static void shareLabels(ObjectNode job) {
         JsonNode labels = Json.at(job, "spec", "template", "metadata", "labels");
@@ -46,7 +46,7 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     /**
-     * Shares the labels again, because the template may have had none before they were generated.
+     * Defaults the Job's labels from the template's generated labels, then stops sharing the map.
      */
     @Override
     public void canonicalize(ObjectNode job) {
@@ -71,10 +71,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         return errors.causes();
     }
 
-    /**
-     * The hostname of an indexed Job's Pod contains its index, so the last Pod has the longest
-     * hostname.
-     */
+    /** Requires the hostname of an indexed Job's last Pod, the longest one, to be a DNS label. */
     private static void validateHostnames(ObjectNode job, FieldErrors errors) {
         JsonNode spec = job.path("spec");
         long completions = spec.path("completions").asLong(0);
@@ -113,7 +110,10 @@ public final class JobStrategy extends SpecStatusStrategy {
         return errors.causes();
     }
 
-    /** An indexed Job may change its completions together with its parallelism (KEP-3715). */
+    /**
+     * Returns whether this is an elastic indexed Job, whose completions equal its parallelism
+     * (KEP-3715).
+     */
     private static boolean scalesByCompletions(ObjectNode job) {
         JsonNode spec = job.path("spec");
         return spec.path("completionMode").asString("").equals("Indexed")

@@ -146,7 +146,9 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
         return spec.remove(MUTABLE_FIELDS);
     }
 
-    /** The update validation above already covers the selector, with its own message. */
+    /**
+     * Returns false, because this strategy's update validation already rejects selector changes.
+     */
     @Override
     boolean isSelectorImmutable() {
         return false;

@@ -24,8 +24,8 @@ final class SuspendedJobTemplateRules {
     }
 
     /**
-     * A Job that has started is idle once its controller has observed the suspension and terminated
-     * its Pods.
+     * Returns whether the Job is suspended and has no active Pods. A started Job also needs the
+     * Suspended condition.
      */
     private static boolean isIdle(ObjectNode job) {
         boolean seen =

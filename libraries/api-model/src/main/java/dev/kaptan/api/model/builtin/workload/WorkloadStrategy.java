@@ -94,7 +94,7 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         return errors.causes();
     }
 
-    /** An update that does not change the spec does not repeat the template warnings. */
+    /** Returns the warnings for a write. Template warnings are skipped if the spec is unchanged. */
     @Override
     public final List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         var warnings = new ArrayList<String>();

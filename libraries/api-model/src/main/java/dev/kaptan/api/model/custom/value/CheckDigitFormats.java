@@ -5,7 +5,10 @@ import com.google.re2j.Pattern;
 /** Checks the ISBN and credit card formats, which end with a check digit. */
 final class CheckDigitFormats {
 
-    /** Visa, Mastercard, Discover, American Express, Diners Club and JCB. */
+    /**
+     * Matches the card numbers of Visa, Mastercard, Discover, American Express, Diners Club and
+     * JCB.
+     */
     private static final Pattern ISSUERS =
             Pattern.compile(
                     "^(4\\d{12}(\\d{3})?|5[1-5]\\d{14}|(6011|65\\d\\d)\\d{12}|3[47]\\d{13}"

@@ -8,8 +8,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * Reports validation errors at one field path. Upstream's messages repeat the path, and errors in a
- * default value are prefixed with the default's own field.
+ * Reports schema validation errors at one field path, with upstream's messages.
  *
  * @param prefix the field that contains the validated value, or empty for a whole object
  */

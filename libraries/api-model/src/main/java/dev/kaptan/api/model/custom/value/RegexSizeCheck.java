@@ -16,7 +16,10 @@ final class RegexSizeCheck {
     /** Go's limit on nesting depth. */
     private static final int MAX_DEPTH = 1000;
 
-    /** Matching recurses through parts that can be empty, so the size must fit a thread's stack. */
+    /**
+     * The maximum program size. Matching is recursive, so a larger program could overflow the
+     * stack.
+     */
     private static final long MAX_SIZE = 5000;
 
     /** The number of characters in a character class that cost as much as one instruction. */

@@ -23,7 +23,10 @@ public final class SchemaValueValidator {
     private final ValidationBudget validationBudget = new ValidationBudget();
     private final String prefix;
 
-    /** Whether a changed part was found, which means that its parents have changed too. */
+    /**
+     * Whether a nested value is known to have changed, which saves comparing its parents for
+     * ratcheting.
+     */
     private boolean changed;
 
     private SchemaValueValidator(String prefix) {
@@ -177,7 +180,10 @@ public final class SchemaValueValidator {
         return checks;
     }
 
-    /** Combinators validate a value as a whole, so the old value is ignored. */
+    /**
+     * Validates {@code anyOf}, {@code oneOf}, {@code allOf} and {@code not}, without ratcheting
+     * inside them.
+     */
     private int validateCombinators(ValueConstraints rules, JsonNode value, FieldPath path) {
         int checks = anyOf(rules.anyOf(), value, path) + oneOf(rules.oneOf(), value, path);
         int valid = 0;

@@ -14,7 +14,7 @@ import java.util.Map;
 /** Applies a structural schema's defaults to missing fields and to nulls that are not allowed. */
 public final class StructuralDefaulting {
 
-    /** Defaults can make a small object huge, so a result too large for any store is rejected. */
+    /** The maximum total size of the defaults applied to one object. */
     private static final long MAX_BYTES = 16 * 1024 * 1024;
 
     private long remainingBytes = MAX_BYTES;

@@ -79,7 +79,7 @@ public final class StructuralPruning {
         }
     }
 
-    /** If a list preserves unknown fields, its elements do too. */
+    /** Prunes a list element, unless the list preserves unknown fields and has no item schema. */
     private void pruneElement(@Nullable StructuralSchema schema, JsonNode element, FieldPath path) {
         StructuralSchema items = schema == null ? null : schema.items();
         if (items != null || schema == null || !schema.preservesUnknownFields()) {
