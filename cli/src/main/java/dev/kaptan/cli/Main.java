@@ -1,9 +1,9 @@
 package dev.kaptan.cli;
 
-import dev.kaptan.cli.command.ErrorMessages;
+import dev.kaptan.cli.command.ErrorMessageFormatter;
 import dev.kaptan.cli.command.KaptanCommand;
 import dev.kaptan.cli.command.KubectlCommand;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class Main {
         if (!arguments.isEmpty() && arguments.getFirst().equals("kubectl")) {
             System.exit(kubectl(arguments.subList(1, arguments.size())));
         }
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         System.exit(KaptanCommand.parserFor(arguments).execute(args));
     }
 
@@ -30,7 +30,7 @@ public final class Main {
         try {
             return KubectlCommand.run(arguments);
         } catch (IOException | IllegalArgumentException e) {
-            System.err.println(ErrorMessages.of(e));
+            System.err.println(ErrorMessageFormatter.of(e));
             return 1;
         }
     }

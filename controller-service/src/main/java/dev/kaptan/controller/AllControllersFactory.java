@@ -4,7 +4,7 @@ import dev.kaptan.controller.aggregation.ClusterRoleAggregationController;
 import dev.kaptan.controller.attachdetach.AttachDetachController;
 import dev.kaptan.controller.autoscaling.HorizontalPodAutoscalerController;
 import dev.kaptan.controller.bootstrap.BootstrapTokenController;
-import dev.kaptan.controller.certificates.CsrControllers;
+import dev.kaptan.controller.certificates.CsrControllerFactory;
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.daemonset.DaemonSetController;
 import dev.kaptan.controller.defaults.DnsServiceController;
@@ -99,10 +99,10 @@ final class AllControllersFactory implements ControlLoopFactory {
         loops.add(new ServiceCidrController(context));
         loops.add(new NodeIpamController(settings.clusterCidr(), context));
         loops.add(new BootstrapTokenController(context));
-        loops.add(CsrControllers.approving(context));
-        loops.add(CsrControllers.cleaning(context));
+        loops.add(CsrControllerFactory.approving(context));
+        loops.add(CsrControllerFactory.cleaning(context));
         if (settings.authority() != null) {
-            loops.add(CsrControllers.signing(settings.authority(), context));
+            loops.add(CsrControllerFactory.signing(settings.authority(), context));
         }
         if (settings.loadBalancerCidr() != null) {
             loops.add(new LoadBalancerController(settings.loadBalancerCidr(), context));

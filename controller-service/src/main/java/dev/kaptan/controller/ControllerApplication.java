@@ -1,8 +1,8 @@
 package dev.kaptan.controller;
 
-import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -19,13 +19,14 @@ public final class ControllerApplication {
      * @param args properties such as {@code --kaptan.client.kubeconfig=PATH}
      */
     public static ConfigurableApplicationContext start(String... args) {
-        return ServiceDefaults.application(ControllerConfiguration.class, "controller", PORT)
+        return SpringApplicationFactory.application(
+                        ControllerConfiguration.class, "controller", PORT)
                 .run(args);
     }
 
     /** Runs the service in its own process until it receives a termination signal. */
     public static void main(String... args) {
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         start(args).registerShutdownHook();
         HeapShrinker.start();
     }

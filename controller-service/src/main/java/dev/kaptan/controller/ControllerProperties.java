@@ -24,7 +24,7 @@ import java.time.Duration;
  *     missing; null creates none
  * @param rootCa the PEM file published in every namespace as {@code kube-root-ca.crt}; null
  *     publishes none
- * @param writesAtOnce the maximum number of concurrent writes across all controllers
+ * @param maxConcurrentWrites the maximum number of concurrent writes across all controllers
  * @param nodeMonitorGracePeriod how long a Node may go without a heartbeat before it is considered
  *     unreachable
  * @param nodeEvictionRate the number of Nodes per second whose Pods are evicted in a healthy zone
@@ -43,7 +43,7 @@ public record ControllerProperties(
         @Nullable String clusterDns,
         @Nullable Path rootCa,
         @Nullable ClusterSigning clusterSigning,
-        @DefaultValue("48") int writesAtOnce,
+        @DefaultValue("48") int maxConcurrentWrites,
         @DefaultValue("50s") Duration nodeMonitorGracePeriod,
         @DefaultValue("0.1") double nodeEvictionRate,
         @DefaultValue("0.01") double secondaryNodeEvictionRate,
@@ -59,7 +59,7 @@ public record ControllerProperties(
         if (rootCa != null) {
             requireFile("root-ca", rootCa, "the PEM file of the cluster's CA");
         }
-        requirePositive("max-concurrent-writes", writesAtOnce);
+        requirePositive("max-concurrent-writes", maxConcurrentWrites);
         requirePositive("terminated-pod-threshold", terminatedPodThreshold);
         if (nodeMonitorGracePeriod.compareTo(Duration.ofSeconds(5)) < 0) {
             throw new IllegalArgumentException(
@@ -112,7 +112,7 @@ public record ControllerProperties(
                 clusterDns,
                 rootCa == null ? null : Files.readString(rootCa),
                 clusterSigning == null ? null : clusterSigning.authority(),
-                writesAtOnce,
+                maxConcurrentWrites,
                 nodeMonitorGracePeriod,
                 new EvictionRates(
                         nodeEvictionRate,

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler;
 
-import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,7 +21,7 @@ public final class SchedulerApplication {
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
         // All scheduler threads are daemon threads: without this the process would exit
@@ -32,6 +32,7 @@ public final class SchedulerApplication {
     }
 
     private static SpringApplication application() {
-        return ServiceDefaults.application(SchedulerConfiguration.class, "scheduler", PORT);
+        return SpringApplicationFactory.application(
+                SchedulerConfiguration.class, "scheduler", PORT);
     }
 }

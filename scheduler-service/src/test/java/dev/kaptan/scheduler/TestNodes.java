@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
@@ -11,7 +11,8 @@ import java.util.Map;
 /** Node fixtures. By default a Node is ready and has 4 cores, 8 GiB and capacity for 110 Pods. */
 public final class TestNodes {
 
-    private static final Resources ALLOCATABLE = new Resources(4000, 8L << 30, 0, Map.of());
+    private static final ComputeResourceAmounts ALLOCATABLE =
+            new ComputeResourceAmounts(4000, 8L << 30, 0, Map.of());
 
     private TestNodes() {}
 
@@ -24,7 +25,7 @@ public final class TestNodes {
     }
 
     public static NodeDescription withCpuAndMemory(String name, long cpuMillis, long memoryBytes) {
-        var capacity = new Resources(cpuMillis, memoryBytes, 0, Map.of());
+        var capacity = new ComputeResourceAmounts(cpuMillis, memoryBytes, 0, Map.of());
         return node(name, Map.of(), capacity, Readiness.READY);
     }
 
@@ -54,13 +55,17 @@ public final class TestNodes {
                 name, Map.of(), List.of(), false, Readiness.READY, ALLOCATABLE, 110, images);
     }
 
-    public static NodeDescription withAllocatable(String name, Resources capacity, int maxPods) {
+    public static NodeDescription withAllocatable(
+            String name, ComputeResourceAmounts capacity, int maxPods) {
         return new NodeDescription(
                 name, Map.of(), List.of(), false, Readiness.READY, capacity, maxPods, Map.of());
     }
 
     private static NodeDescription node(
-            String name, Map<String, String> labels, Resources capacity, Readiness readiness) {
+            String name,
+            Map<String, String> labels,
+            ComputeResourceAmounts capacity,
+            Readiness readiness) {
         return new NodeDescription(
                 name, labels, List.of(), false, readiness, capacity, 110, Map.of());
     }

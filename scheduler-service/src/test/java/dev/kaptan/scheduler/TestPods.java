@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
@@ -81,7 +81,7 @@ public final class TestPods {
     }
 
     public static PodInfo withRequests(PodInfo pod, long cpuMillis, long memoryBytes) {
-        var requests = new Resources(cpuMillis, memoryBytes, 0, Map.of());
+        var requests = new ComputeResourceAmounts(cpuMillis, memoryBytes, 0, Map.of());
         return demand(
                 pod, new PodResourceDemand(requests, cpuMillis, memoryBytes, List.of(), List.of()));
     }

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.gateway.authorization.AuthorizationConfigFile;
-import dev.kaptan.gateway.authorization.ReloadingAuthorizerOrder;
+import dev.kaptan.gateway.authorization.ReloadingAuthorizerChainFactory;
 import dev.kaptan.gateway.kms.KmsPluginPool;
-import dev.kaptan.gateway.oidc.AuthenticationRules;
+import dev.kaptan.gateway.oidc.OidcAndAnonymousConfig;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
@@ -46,9 +46,9 @@ class ConfigFilesConfiguration {
 
     /** Loads the TLS files, and revokes all web UI sessions when the client CAs change. */
     @Bean
-    ServerTls serverTls(
+    ServerTlsMaterial serverTls(
             GatewayProperties properties, ConfigFileWatcher files, WebUiSessions sessions) {
-        return ServerTls.of(
+        return ServerTlsMaterial.of(
                 properties.tls(),
                 files,
                 usable -> {
@@ -71,7 +71,7 @@ class ConfigFilesConfiguration {
         if (file != null) {
             all.add(StaticTokenAuthenticator.read(file));
         }
-        Supplier<AuthenticationRules> rules = authenticationRules(properties, files, meters);
+        Supplier<OidcAndAnonymousConfig> rules = authenticationRules(properties, files, meters);
         all.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
         return new AuthenticatorConfig(
                 all, tokenWebhooks(properties, files), () -> anonymous(properties, rules.get()));
@@ -99,7 +99,7 @@ class ConfigFilesConfiguration {
         return List.of((token, audiences) -> tokens.get().authenticate(token, audiences));
     }
 
-    private static Supplier<AuthenticationRules> authenticationRules(
+    private static Supplier<OidcAndAnonymousConfig> authenticationRules(
             GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var file = properties.authenticationConfig();
         if (file != null) {
@@ -110,14 +110,14 @@ class ConfigFilesConfiguration {
         }
         var provider = properties.oidc();
         var rules =
-                AuthenticationRules.of(
+                OidcAndAnonymousConfig.of(
                         provider == null ? null : provider.settings(), Clock.systemUTC());
         return () -> rules;
     }
 
-    private static AuthenticationRules authenticationRules(
-            Path file, @Nullable AuthenticationRules before, GatewayProperties properties) {
-        var rules = AuthenticationRules.read(file, before, Clock.systemUTC());
+    private static OidcAndAnonymousConfig authenticationRules(
+            Path file, @Nullable OidcAndAnonymousConfig before, GatewayProperties properties) {
+        var rules = OidcAndAnonymousConfig.read(file, before, Clock.systemUTC());
         if (rules.anonymous() != null && properties.anonymous() != null) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.anonymous cannot be set when anonymous is in " + file);
@@ -126,7 +126,7 @@ class ConfigFilesConfiguration {
     }
 
     private static AnonymousAccess anonymous(
-            GatewayProperties properties, AuthenticationRules rules) {
+            GatewayProperties properties, OidcAndAnonymousConfig rules) {
         var configured = rules.anonymous();
         return configured == null
                 ? AnonymousAccess.everywhere(!Boolean.FALSE.equals(properties.anonymous()))
@@ -134,11 +134,11 @@ class ConfigFilesConfiguration {
     }
 
     @Bean
-    AuthorizerOrder authorizers(
+    AuthorizerChainFactory authorizers(
             GatewayProperties properties, ConfigFileWatcher files, MeterRegistry meters) {
         var file = properties.authorizationConfig();
         if (file == null) {
-            return AuthorizerOrder.NODE_RBAC;
+            return AuthorizerChainFactory.NODE_RBAC;
         }
         var policy = properties.authorizationPolicyFile();
         Supplier<AuthorizationConfigFile.LoadedConfig> contents =
@@ -147,7 +147,7 @@ class ConfigFilesConfiguration {
                         AuthorizationConfigFile.LoadedConfig::referencedFiles,
                         _ -> AuthorizationConfigFile.read(file, policy),
                         new ConfigReloadMetrics("authorization", meters, Clock.systemUTC()));
-        return new ReloadingAuthorizerOrder(() -> contents.get().order());
+        return new ReloadingAuthorizerChainFactory(() -> contents.get().order());
     }
 
     @Bean

@@ -3,18 +3,18 @@ package dev.kaptan.gateway;
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.webhook.WebhookClient;
 import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
-import dev.kaptan.gateway.engine.AdvertiseAddress;
+import dev.kaptan.gateway.engine.AdvertiseAddressResolver;
 import dev.kaptan.gateway.engine.EngineStarter;
 import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.node.ComponentHealthChecker;
 import dev.kaptan.gateway.node.ExtensionServerClient;
-import dev.kaptan.gateway.node.ExtensionTlsContexts;
+import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
 import dev.kaptan.gateway.tls.PemFiles;
 
@@ -64,10 +64,10 @@ class EngineConfiguration {
             KeyValueStore store,
             ValueTransformer valueTransformer,
             AuthenticatorConfig tokens,
-            AuthorizerOrder authorizers,
+            AuthorizerChainFactory authorizers,
             WebhookClient webhooks,
             KubeletStatsReader usage,
-            ExtensionTlsContexts extensionTls) {
+            ExtensionTlsContextCache extensionTls) {
         var keys = keys(properties.serviceAccount());
         var extensions =
                 new AggregationConfig(
@@ -89,8 +89,8 @@ class EngineConfiguration {
     }
 
     @Bean
-    ExtensionTlsContexts extensionTls(GatewayProperties properties) {
-        return new ExtensionTlsContexts(FrontProxyIdentity.of(properties));
+    ExtensionTlsContextCache extensionTls(GatewayProperties properties) {
+        return new ExtensionTlsContextCache(FrontProxyIdentity.of(properties));
     }
 
     /** Starts the engine once the web server is listening, because the port is known only then. */
@@ -112,7 +112,7 @@ class EngineConfiguration {
             ValueTransformer valueTransformer,
             ApiServerConfig.ServiceAccountKeys keys,
             AuthenticatorConfig tokens,
-            AuthorizerOrder authorizers,
+            AuthorizerChainFactory authorizers,
             WebhookClient webhooks,
             KubeletStatsReader usage,
             AggregationConfig extensions,
@@ -127,7 +127,7 @@ class EngineConfiguration {
                 ApiServerConfig.PortRange.NODE_PORTS,
                 bridge != null
                         ? bridge
-                        : AdvertiseAddress.of(
+                        : AdvertiseAddressResolver.of(
                                 properties.advertiseAddress(), properties.listen().address()),
                 port,
                 bridge != null,

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -45,7 +45,7 @@ public class GatewayApplication {
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         try {
             var context = start(args);
             Runtime.getRuntime().addShutdownHook(new Thread(context::close, "shutdown"));

@@ -3,7 +3,7 @@ package dev.kaptan.gateway;
 import dev.kaptan.gateway.audit.AuditFilter;
 import dev.kaptan.gateway.engine.EngineStarter;
 import dev.kaptan.gateway.flowcontrol.FlowControlMetrics;
-import dev.kaptan.gateway.flowcontrol.FullHeapFilter;
+import dev.kaptan.gateway.flowcontrol.HeapPressureFilter;
 import dev.kaptan.gateway.flowcontrol.HeapUsageMonitor;
 import dev.kaptan.gateway.flowcontrol.PriorityAndFairnessFilter;
 import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
@@ -38,7 +38,7 @@ class SecurityConfiguration {
     FilterRegistrationBean<FilterChainProxy> securityFilter(
             GatewayProperties properties,
             EngineStarter engine,
-            ServerTls tls,
+            ServerTlsMaterial tls,
             AuthenticatorConfig tokens,
             AuditFilterHolder audit,
             ObjectProvider<TracingConfiguration.TracingFilterHolder> tracing,
@@ -60,7 +60,7 @@ class SecurityConfiguration {
         tracing.ifAvailable(each -> inside.add(each.filter()));
         inside.add(new CertificateExpiryMetricsFilter(Clock.systemUTC(), meters));
         inside.add(flowControl);
-        inside.add(new FullHeapFilter(new HeapUsageMonitor(limits.fullHeap())::isNearlyFull));
+        inside.add(new HeapPressureFilter(new HeapUsageMonitor(limits.fullHeap())::isNearlyFull));
         var chain =
                 SecurityChainFactory.of(
                         engine,

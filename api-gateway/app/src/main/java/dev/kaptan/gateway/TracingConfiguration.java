@@ -2,7 +2,7 @@ package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.gateway.security.UserAuthenticationToken;
-import dev.kaptan.gateway.trace.PodCapturingStoredValues;
+import dev.kaptan.gateway.trace.PodCapturingValueTransformer;
 import dev.kaptan.gateway.trace.RequestTraceExporter;
 
 import jakarta.servlet.Filter;
@@ -47,7 +47,7 @@ class TracingConfiguration {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof ValueTransformer values
-                        ? new PodCapturingStoredValues(values)
+                        ? new PodCapturingValueTransformer(values)
                         : bean;
             }
         };

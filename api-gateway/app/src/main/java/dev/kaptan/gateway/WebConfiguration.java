@@ -5,16 +5,16 @@ import dev.kaptan.gateway.fairshare.FairShareLimiter;
 import dev.kaptan.gateway.flowcontrol.RequestMetrics;
 import dev.kaptan.gateway.http.ApiHandler;
 import dev.kaptan.gateway.http.MetricsHandler;
-import dev.kaptan.gateway.http.RequestDeadlines;
 import dev.kaptan.gateway.http.RequestLifecycleFilter;
+import dev.kaptan.gateway.http.RequestTimeoutEnforcer;
 import dev.kaptan.gateway.node.ExtensionServerProxy;
-import dev.kaptan.gateway.node.ExtensionTlsContexts;
+import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.node.KubeletSummaryClient;
 import dev.kaptan.gateway.node.NodeStreamConnector;
-import dev.kaptan.gateway.node.ProxyConnector;
+import dev.kaptan.gateway.node.ProxyRequestForwarder;
 import dev.kaptan.gateway.security.UserAuthenticationToken;
 import dev.kaptan.gateway.server.GracefulShutdown;
-import dev.kaptan.gateway.server.InFlightRequests;
+import dev.kaptan.gateway.server.InFlightRequestTracker;
 import dev.kaptan.gateway.server.JettyServerSetup;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
 import dev.kaptan.gateway.tls.TlsContexts;
@@ -57,7 +57,7 @@ class WebConfiguration {
 
     @Bean
     JettyServletWebServerFactory webServer(
-            GatewayProperties properties, ServerTls tls, GracefulShutdown shutdown) {
+            GatewayProperties properties, ServerTlsMaterial tls, GracefulShutdown shutdown) {
         return JettyServerSetup.factory(
                 TlsContexts.server(tls.identity(), tls.clientAuthorities()),
                 properties.listen(),
@@ -67,14 +67,14 @@ class WebConfiguration {
 
     @Bean
     GracefulShutdown gracefulShutdown(
-            EngineStarter engine, InFlightRequests running, GatewayProperties properties) {
+            EngineStarter engine, InFlightRequestTracker running, GatewayProperties properties) {
         var times = properties.shutdown();
         return new GracefulShutdown(engine, running, times.delayDuration(), times.timeout());
     }
 
     @Bean
-    InFlightRequests runningRequests() {
-        return new InFlightRequests();
+    InFlightRequestTracker runningRequests() {
+        return new InFlightRequestTracker();
     }
 
     @Bean
@@ -116,7 +116,7 @@ class WebConfiguration {
             EngineStarter engine,
             RequestMetrics metrics,
             NodeStreamConnector nodeStreams,
-            ProxyConnector proxies,
+            ProxyRequestForwarder proxies,
             ExtensionServerProxy extensions) {
         long heap = Runtime.getRuntime().maxMemory();
         return new ApiHandler(
@@ -136,8 +136,8 @@ class WebConfiguration {
     }
 
     @Bean
-    ProxyConnector proxies(NodeCredentials nodes, RequestMetrics metrics) {
-        return new ProxyConnector(nodes.tls(), TlsContexts.insecure(), metrics);
+    ProxyRequestForwarder proxies(NodeCredentials nodes, RequestMetrics metrics) {
+        return new ProxyRequestForwarder(nodes.tls(), TlsContexts.insecure(), metrics);
     }
 
     @Bean
@@ -146,7 +146,7 @@ class WebConfiguration {
     }
 
     @Bean
-    ExtensionServerProxy extensions(ExtensionTlsContexts tls, RequestMetrics metrics) {
+    ExtensionServerProxy extensions(ExtensionTlsContextCache tls, RequestMetrics metrics) {
         return new ExtensionServerProxy(tls, metrics);
     }
 
@@ -171,13 +171,15 @@ class WebConfiguration {
     }
 
     @Bean
-    RequestDeadlines deadlines(GatewayProperties properties) {
-        return new RequestDeadlines(properties.limits().requests());
+    RequestTimeoutEnforcer deadlines(GatewayProperties properties) {
+        return new RequestTimeoutEnforcer(properties.limits().requests());
     }
 
     @Bean
     FilterRegistrationBean<RequestLifecycleFilter> entryFilter(
-            RequestDeadlines deadlines, InFlightRequests running, RequestMetrics metrics) {
+            RequestTimeoutEnforcer deadlines,
+            InFlightRequestTracker running,
+            RequestMetrics metrics) {
         var registration =
                 new FilterRegistrationBean<>(
                         new RequestLifecycleFilter(deadlines, running, metrics, auditIds()));

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.service.httpclient.ProxyEnvironment;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,9 +35,9 @@ public final class FakeHttpProxy implements AutoCloseable {
     }
 
     /** Returns the proxy as clients would find it in the environment. */
-    public ProxyEnvironment proxies() {
+    public EnvironmentProxySelector proxies() {
         String url = "http://me:secret@127.0.0.1:" + socket.getLocalPort();
-        return new ProxyEnvironment(Map.of("HTTPS_PROXY", url));
+        return new EnvironmentProxySelector(Map.of("HTTPS_PROXY", url));
     }
 
     private void accept() {

@@ -15,7 +15,7 @@ public final class ApiServerLivenessCheck implements BooleanSupplier, AutoClosea
     private final KubernetesClient client;
 
     public ApiServerLivenessCheck(Path kubeconfig) {
-        this.client = ApiClients.client(kubeconfig);
+        this.client = ApiClientFactory.client(kubeconfig);
     }
 
     /**

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.permissions.RbacSnapshot;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ public final class AuditCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "KIND/NAME|USER", description = "The object or the user")
     private String object = "";
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = "--log",
@@ -90,14 +90,14 @@ public final class AuditCommand implements Callable<Integer> {
         }
         permissions.forbidden().forEach(each -> System.out.println("refused: " + each));
         var kubeconfig = new Credentials.Kubeconfig(selector.cluster().layout().kubeconfig());
-        try (var client = ApiConnection.open(kubeconfig, "audit")) {
+        try (var client = KubernetesClientFactory.open(kubeconfig, "audit")) {
             permissions.unused(RbacSnapshot.read(client).all()).forEach(System.out::println);
         }
         return 0;
     }
 
     private int whoChanged() throws IOException {
-        AuditTarget target = AuditTarget.of(object, namespace);
+        AuditObjectRef target = AuditObjectRef.of(object, namespace);
         var changes = new AtomicInteger();
         read(
                 target.name(),

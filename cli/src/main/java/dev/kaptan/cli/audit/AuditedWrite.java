@@ -31,7 +31,8 @@ record AuditedWrite(String time, String user, String client, String summary) {
      * @param includeStatus whether to include status updates by controllers
      * @return null if the event did not change the target
      */
-    static @Nullable AuditedWrite of(ObjectNode event, AuditTarget target, boolean includeStatus) {
+    static @Nullable AuditedWrite of(
+            ObjectNode event, AuditObjectRef target, boolean includeStatus) {
         JsonNode about = event.path("objectRef");
         String subresource = Json.text(about, "subresource");
         int code = event.path("responseStatus").path("code").asInt(0);

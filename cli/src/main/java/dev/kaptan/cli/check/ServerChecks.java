@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Checks that the API server, store, controllers and agents reject what they should, based on the
- * results of {@link ClusterProbes}.
+ * results of {@link ClusterSecurityProbes}.
  */
 final class ServerChecks {
 

@@ -2,8 +2,8 @@ package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.relay.ApiServerRelay;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,7 +38,8 @@ public final class ApiServerDiscovery implements AutoCloseable {
     private ApiServerDiscovery(Path dataDirectory, ApiServerRelay relay, Path kubeconfig) {
         this.file = file(dataDirectory);
         this.relay = relay;
-        this.client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "api-servers");
+        this.client =
+                KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "api-servers");
         this.thread = Thread.ofVirtual().name("api-servers").start(this::poll);
     }
 
@@ -96,7 +97,8 @@ public final class ApiServerDiscovery implements AutoCloseable {
      * @param kubeconfig the node's kubeconfig
      */
     public static void discoverAndSave(Path dataDirectory, Path kubeconfig) {
-        try (var client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "join")) {
+        try (var client =
+                KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "join")) {
             var found = find(client);
             if (!found.isEmpty()) {
                 write(file(dataDirectory), found);

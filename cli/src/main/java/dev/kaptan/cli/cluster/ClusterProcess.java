@@ -2,20 +2,20 @@ package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.api.ApiServerLivenessCheck;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ListenPorts;
+import dev.kaptan.cli.config.ListenPortChecker;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StopSignal;
-import dev.kaptan.cli.store.Snapshots;
-import dev.kaptan.cli.supervisor.Heartbeat;
+import dev.kaptan.cli.store.StoreSnapshotRepository;
+import dev.kaptan.cli.supervisor.SupervisorHeartbeatSender;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
-import dev.kaptan.state.client.StoreReport;
-import dev.kaptan.state.restore.StagedDirectories;
+import dev.kaptan.state.client.StoreStatusReport;
+import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,12 +58,12 @@ public final class ClusterProcess {
      */
     public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
-                var heartbeat = Heartbeat.start(directory.path())) {
-            ListenPorts.requireFree(options);
+                var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
+            ListenPortChecker.requireFree(options);
             var pki = prepare(directory);
-            try (var engine = EngineStarter.of(options);
+            try (var engine = ContainerEngineStarter.of(options);
                     var requests =
-                            ControlRequests.listen(new DataDirectoryLayout(directory.path()))) {
+                            ControlRequestQueue.listen(new DataDirectoryLayout(directory.path()))) {
                 var restartReason = serve(pki, engine, requests, heartbeat, readyCallback);
                 while (restartReason != null) {
                     var response = execute(restartReason);
@@ -84,8 +84,8 @@ public final class ClusterProcess {
         }
     }
 
-    private Snapshots snapshots() {
-        return new Snapshots(options.dataDirectory());
+    private StoreSnapshotRepository snapshots() {
+        return new StoreSnapshotRepository(options.dataDirectory());
     }
 
     /** The reason why the services must restart. */
@@ -96,11 +96,11 @@ public final class ClusterProcess {
          *
          * @param revision the store's revision at the time of the request
          */
-        record LoadSnapshot(ControlRequests.Request request, long revision)
+        record LoadSnapshot(ControlRequestQueue.Request request, long revision)
                 implements RestartReason {}
 
         /** Restart with a store and an API server that other control plane nodes can join. */
-        record EnableJoin(ControlRequests.Request request, ControlPlaneConfig plane)
+        record EnableJoin(ControlRequestQueue.Request request, ControlPlaneConfig plane)
                 implements RestartReason {}
 
         /** Restart with renewed certificates. */
@@ -134,7 +134,8 @@ public final class ClusterProcess {
             var loaded = snapshots().load(request.name(), load.revision());
             return () -> request.succeed(loaded);
         } catch (IOException | RuntimeException e) {
-            new StagedDirectories(options.dataDirectory(), DataDirectoryLayout.STORES).finish();
+            new AtomicDirectoryReplacer(options.dataDirectory(), DataDirectoryLayout.STORES)
+                    .finish();
             return () -> request.reject(e);
         }
     }
@@ -142,9 +143,9 @@ public final class ClusterProcess {
     /** Runs the services until shutdown, or until they must restart with another state. */
     private @Nullable RestartReason serve(
             ClusterPki pki,
-            EngineStarter engine,
-            ControlRequests requests,
-            Heartbeat heartbeat,
+            ContainerEngineStarter engine,
+            ControlRequestQueue requests,
+            SupervisorHeartbeatSender heartbeat,
             ReadyCallback readyCallback)
             throws IOException, InterruptedException {
         var start = Instant.now();
@@ -156,7 +157,7 @@ public final class ClusterProcess {
                 engine.await();
                 readyCallback.onReady(pki, ClusterReadiness.await(pki, options, start));
             });
-            try (var keeper =
+            try (var heapShrinker =
                             options.controlPlane() == null
                                     ? HeapShrinker.startWithoutPeers()
                                     : HeapShrinker.start();
@@ -190,7 +191,7 @@ public final class ClusterProcess {
 
     /** Handles requests until a request or a certificate renewal requires a restart. */
     private RestartReason handleRequests(
-            ClusterPki pki, ControlRequests requests, StandaloneCluster cluster)
+            ClusterPki pki, ControlRequestQueue requests, StandaloneCluster cluster)
             throws InterruptedException {
         while (!renewCertificates(pki, cluster)) {
             var request = requests.await(CERTIFICATE_CHECK_INTERVAL);
@@ -209,11 +210,12 @@ public final class ClusterProcess {
         return new RestartReason.CertificatesRenewed();
     }
 
-    private @Nullable RestartReason handle(ControlRequests.Request request, ClusterPki pki)
+    private @Nullable RestartReason handle(ControlRequestQueue.Request request, ClusterPki pki)
             throws IOException {
         if (request.action().equals("open")) {
             if (options.controlPlane() == null) {
-                return new RestartReason.EnableJoin(request, ControlPlaneExpansion.of(options));
+                return new RestartReason.EnableJoin(
+                        request, ControlPlaneExpansionCheck.of(options));
             }
             request.succeed("");
             return null;
@@ -251,8 +253,8 @@ public final class ClusterProcess {
     }
 
     private static long revision(StoreClient store) {
-        return StoreReport.of(store).members().stream()
-                .mapToLong(StoreReport.MemberReport::revision)
+        return StoreStatusReport.of(store).members().stream()
+                .mapToLong(StoreStatusReport.MemberReport::revision)
                 .max()
                 .orElse(0);
     }
@@ -270,7 +272,7 @@ public final class ClusterProcess {
     public void runStore(StoreReadyCallback readyCallback)
             throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
-                var heartbeat = Heartbeat.start(directory.path())) {
+                var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
             var pki = prepare(directory);
             try (var store = StandaloneCluster.startStore(options, pki)) {
                 readyCallback.onReady(options.store(pki));
@@ -283,7 +285,7 @@ public final class ClusterProcess {
 
     /** Completes an interrupted restore before the store is read, then ensures the certificates. */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
-        new StagedDirectories(directory.path(), DataDirectoryLayout.STORES).finish();
+        new AtomicDirectoryReplacer(directory.path(), DataDirectoryLayout.STORES).finish();
         var pki = certificates(directory);
         stop.installShutdownHook();
         return pki;

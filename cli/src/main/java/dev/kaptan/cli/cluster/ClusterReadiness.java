@@ -1,13 +1,13 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.agent.node.NetworkRulesCondition;
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.supervisor.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.service.ProgressDeadline;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -95,20 +95,20 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     static ClusterReadiness await(ClusterPki pki, ClusterOptions options, Instant start)
             throws InterruptedException {
         var system = ManagementFactory.getOperatingSystemMXBean();
-        var loading = new StoreTopology(options.dataDirectory()).loadTime();
+        var loadTime = new StoreTopology(options.dataDirectory()).loadTime();
         Supplier<Duration> timeout =
                 () ->
                         timeoutForLoad(
                                         system.getSystemLoadAverage(),
                                         system.getAvailableProcessors())
-                                .plus(loading);
-        try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
+                                .plus(loadTime);
+        try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
             return await(
                     client,
                     options,
                     start,
                     timeout,
-                    new StartupProgress(options.dataDirectory())::report);
+                    new StartupProgressReporter(options.dataDirectory())::report);
         }
     }
 
@@ -174,7 +174,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     /** Reads the nodes' readiness; empty while the API server is not ready. */
     private static Optional<ClusterReadiness> poll(KubernetesClient client, Instant start) {
         try {
-            return client.raw(ApiClients.READYZ_PATH) == null || !hasDefaultServiceAccount(client)
+            return client.raw(ApiClientFactory.READYZ_PATH) == null
+                            || !hasDefaultServiceAccount(client)
                     ? Optional.empty()
                     : Optional.of(since(start, client.nodes().list().getItems()));
         } catch (KubernetesClientException e) {

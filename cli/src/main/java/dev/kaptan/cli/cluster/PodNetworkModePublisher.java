@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.network.route.PodNetworkMode;
@@ -25,7 +25,7 @@ public final class PodNetworkModePublisher {
         if (mode == null) {
             return "";
         }
-        try (var client = ApiClients.client(pki.kubeconfig("kubeconfig"))) {
+        try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
             client.namespaces().withName("kube-system").edit(found -> with(found, mode));
             return "";
         } catch (KubernetesClientException e) {

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.agent.AgentApplication;
-import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.ClusterPki;
@@ -46,7 +46,7 @@ final class StandaloneCluster implements AutoCloseable {
      * @throws StartupException naming the failed service; services that had started are stopped
      */
     static StandaloneCluster start(ClusterOptions options, ClusterPki pki) {
-        var arguments = new ServiceArguments(options, pki);
+        var arguments = new ComponentArguments(options, pki);
         return options.etcd() == null
                 ? start(new StoreStarter(options, arguments), services(options, arguments))
                 : start(null, services(options, arguments));
@@ -54,7 +54,7 @@ final class StandaloneCluster implements AutoCloseable {
 
     /** Starts only the store, for tools that require it to have no writers. */
     static StandaloneCluster startStore(ClusterOptions options, ClusterPki pki) {
-        var store = new StoreStarter(options, new ServiceArguments(options, pki));
+        var store = new StoreStarter(options, new ComponentArguments(options, pki));
         return start(store, List.of());
     }
 
@@ -83,7 +83,7 @@ final class StandaloneCluster implements AutoCloseable {
     private record ServiceStarter(String name, Callable<ConfigurableApplicationContext> start) {}
 
     private static List<ServiceStarter> services(
-            ClusterOptions options, ServiceArguments arguments) {
+            ClusterOptions options, ComponentArguments arguments) {
         var services = new ArrayList<ServiceStarter>();
         services.add(
                 new ServiceStarter(
@@ -96,7 +96,7 @@ final class StandaloneCluster implements AutoCloseable {
                 new ServiceStarter(
                         "scheduler-service",
                         () -> SchedulerApplication.start(arguments.scheduler())));
-        var host = new SharedHost();
+        var host = new SharedHostNetwork();
         boolean simulated = options.engine() instanceof NodeEngine.Simulated;
         for (int i = 0; i < options.nodes(); i++) {
             int index = i;

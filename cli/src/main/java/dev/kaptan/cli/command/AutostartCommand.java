@@ -1,13 +1,13 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ManifestsOption;
+import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.install.ClusterJvm;
+import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.platform.BootService;
 import dev.kaptan.cli.platform.Platform;
 
@@ -69,7 +69,7 @@ final class AutostartCommand implements Callable<Integer> {
             description = "Install or remove the service")
     private @Nullable Action action;
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -99,7 +99,7 @@ final class AutostartCommand implements Callable<Integer> {
         var layout = cluster.layout();
         cluster.require(cluster.isJoinedNode() ? layout.membership() : layout.pki());
         var flags = ConfigFlags.specifiedFlags(spec);
-        ManifestsOption.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
+        ManifestsOptionHandler.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
         DataDirectoryMarker.claim(cluster.directory());
         var config = new ConfigFile(cluster.directory());
         config.write(config.read().with(flags));
@@ -146,7 +146,7 @@ final class AutostartCommand implements Callable<Integer> {
                         installation.script().resolveSibling("tools"),
                         installation.home().resolve("bin"),
                         installation.lib(),
-                        ClusterJvm.java(),
+                        JvmCommandLineBuilder.java(),
                         cluster.layout().bootEnvironment());
         for (var input : inputs) {
             for (var path = input; path != null; path = path.getParent()) {

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.startup.StartupException;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -40,7 +40,7 @@ public final class AwaitCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--kubeconfig is missing");
         }
         var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        try (var client = ApiClients.client(kubeconfig)) {
+        try (var client = ApiClientFactory.client(kubeconfig)) {
             while (!isReady(client)) {
                 if (System.nanoTime() > deadline) {
                     throw new StartupException(
@@ -55,7 +55,7 @@ public final class AwaitCommand implements Callable<Integer> {
 
     private boolean isReady(KubernetesClient client) {
         try {
-            return client.raw(ApiClients.READYZ_PATH) != null
+            return client.raw(ApiClientFactory.READYZ_PATH) != null
                     && (nodes == 0
                             || client.nodes().list().getItems().stream()
                                             .filter(Readiness::isNodeReady)

@@ -1,15 +1,15 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.check.CheckFinding;
 import dev.kaptan.cli.check.CheckInput;
 import dev.kaptan.cli.check.ClusterObjects;
-import dev.kaptan.cli.check.ClusterProbes;
+import dev.kaptan.cli.check.ClusterSecurityProbes;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.output.TextTable;
 import dev.kaptan.cli.store.EtcdStoreFactory;
 import dev.kaptan.cli.store.StoreEndpointsFile;
@@ -51,7 +51,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(paramLabel = "security", description = "What to check")
     private Subject subject = Subject.SECURITY;
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -75,20 +75,20 @@ public final class CheckCommand implements Callable<Integer> {
 
     public static CheckInput collectEvidence(Path directory) throws IOException {
         var endpoints = new StoreEndpointsFile(directory).read();
-        try (var client = ApiClients.client(new DataDirectoryLayout(directory).kubeconfig());
+        try (var client = ApiClientFactory.client(new DataDirectoryLayout(directory).kubeconfig());
                 var store = EtcdStoreFactory.open(endpoints)) {
             int shift =
                     URI.create(client.getMasterUrl().toString()).getPort()
                             - ClusterOptions.DEFAULT_PORT;
             var clusterProbes =
-                    new ClusterProbes(
+                    new ClusterSecurityProbes(
                             directory,
                             client,
                             store,
                             endpoints.uris(),
                             List.of(
-                                    ServiceArguments.CONTROLLERS_PORT + shift,
-                                    ServiceArguments.SCHEDULER_PORT + shift));
+                                    ComponentArguments.CONTROLLERS_PORT + shift,
+                                    ComponentArguments.SCHEDULER_PORT + shift));
             return new CheckInput(
                     directory,
                     Files.getOwner(directory).getName(),

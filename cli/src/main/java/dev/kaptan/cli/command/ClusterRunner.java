@@ -1,11 +1,11 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.UiLoginLink;
+import dev.kaptan.cli.api.UiLoginLinkFactory;
 import dev.kaptan.cli.cluster.ClusterProcess;
 import dev.kaptan.cli.cluster.ClusterReadiness;
-import dev.kaptan.cli.cluster.ManifestsOption;
-import dev.kaptan.cli.cluster.NodeRemoval;
+import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.cluster.PodNetworkModePublisher;
+import dev.kaptan.cli.cluster.SurplusNodeRemover;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
@@ -29,8 +29,8 @@ final class ClusterRunner implements AutoCloseable {
     private final ClusterConfig config;
     private final ConfigFile configFile;
     private final @Nullable PodNetworkMode mode;
-    private final ManifestsOption manifests;
-    private final @Nullable ManifestReconciler keeper;
+    private final ManifestsOptionHandler manifests;
+    private final @Nullable ManifestReconciler reconciler;
     private boolean announced;
 
     ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
@@ -39,12 +39,12 @@ final class ClusterRunner implements AutoCloseable {
         this.config = config;
         this.configFile = new ConfigFile(directory);
         this.mode = mode;
-        this.manifests = new ManifestsOption(directory);
-        this.keeper = manifests.keeper(config.path(ClusterSetting.MANIFESTS));
+        this.manifests = new ManifestsOptionHandler(directory);
+        this.reconciler = manifests.createReconciler(config.path(ClusterSetting.MANIFESTS));
     }
 
     /** Blocks until the process is signalled to stop. */
-    void run(NodeRemoval removal) throws IOException, InterruptedException {
+    void run(SurplusNodeRemover removal) throws IOException, InterruptedException {
         if (removal.nodes().isEmpty() || drain(removal)) {
             removal.removeFromHost();
             var options = removal.options();
@@ -62,7 +62,7 @@ final class ClusterRunner implements AutoCloseable {
      *
      * @return whether they were drained
      */
-    private boolean drain(NodeRemoval removal) throws IOException, InterruptedException {
+    private boolean drain(SurplusNodeRemover removal) throws IOException, InterruptedException {
         var drained = new AtomicBoolean();
         var process = new ClusterProcess(removal.optionsBeforeRemoval());
         process.run((pki, readiness) -> {
@@ -85,13 +85,13 @@ final class ClusterRunner implements AutoCloseable {
     private void onReady(
             ClusterOptions options, ClusterPki pki, ClusterReadiness readiness, String note)
             throws IOException, InterruptedException {
-        if (keeper != null) {
-            keeper.start();
+        if (reconciler != null) {
+            reconciler.start();
         }
         if (!announced) {
             announced = true;
             configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
-            RunCommand.announce(
+            RunClusterCommand.announce(
                     options,
                     options.store(pki),
                     new SupervisorClient.Ready(
@@ -99,7 +99,7 @@ final class ClusterRunner implements AutoCloseable {
                                     + PodNetworkModePublisher.publish(pki, mode)
                                     + EngineCommand.notice(options.dataDirectory())
                                     + manifests.describe()
-                                    + UiLoginLink.describe(pki.kubeconfig("kubeconfig"))
+                                    + UiLoginLinkFactory.describe(pki.kubeconfig("kubeconfig"))
                                     + note,
                             Platform.current().isContainerHost() && readiness.servicesWork()));
         }
@@ -107,8 +107,8 @@ final class ClusterRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        if (keeper != null) {
-            keeper.close();
+        if (reconciler != null) {
+            reconciler.close();
         }
     }
 }

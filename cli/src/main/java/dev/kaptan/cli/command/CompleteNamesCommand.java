@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
-import dev.kaptan.cli.store.Snapshots;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.store.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +20,7 @@ final class CompleteNamesCommand implements Callable<Integer> {
         SNAPSHOTS
     }
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Parameters private Kind kind = Kind.CLUSTERS;
 
@@ -33,7 +33,8 @@ final class CompleteNamesCommand implements Callable<Integer> {
                             installation.dataDirectories().stream()
                                     .map(installation::nameOf)
                                     .toList();
-                    case SNAPSHOTS -> new Snapshots(selector.cluster().directory()).names();
+                    case SNAPSHOTS ->
+                            new StoreSnapshotRepository(selector.cluster().directory()).names();
                 };
         names.forEach(System.out::println);
         return 0;

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.platform.Shell;
+import dev.kaptan.cli.platform.ShellQuoting;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -70,7 +70,7 @@ final class CompletionCommand implements Runnable {
     }
 
     private static Stream<String> fish(CommandLine command, String condition) {
-        var prefix = "complete -c kaptan -n " + Shell.quote(condition);
+        var prefix = "complete -c kaptan -n " + ShellQuoting.quote(condition);
         var spec = command.getCommandSpec();
         var options =
                 spec.options().stream()
@@ -82,7 +82,8 @@ final class CompletionCommand implements Runnable {
                                         + (option.arity().min() > 0 ? " -r" : "")
                                         + candidates(option)
                                         + " -d "
-                                        + Shell.quote(String.join(" ", option.description())));
+                                        + ShellQuoting.quote(
+                                                String.join(" ", option.description())));
         var arguments =
                 spec.positionalParameters().stream()
                         .map(CompletionCommand::candidates)
@@ -98,7 +99,7 @@ final class CompletionCommand implements Runnable {
                                                         + " -f -a "
                                                         + child.getCommandName()
                                                         + " -d "
-                                                        + Shell.quote(
+                                                        + ShellQuoting.quote(
                                                                 child.getCommandSpec()
                                                                         .usageMessage()
                                                                         .description()[0])),
@@ -111,6 +112,6 @@ final class CompletionCommand implements Runnable {
 
     private static String candidates(ArgSpec argument) {
         var values = argument.completionCandidates();
-        return values == null ? "" : " -f -a " + Shell.quote(String.join(" ", values));
+        return values == null ? "" : " -f -a " + ShellQuoting.quote(String.join(" ", values));
     }
 }

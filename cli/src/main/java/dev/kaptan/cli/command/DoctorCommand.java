@@ -2,16 +2,16 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.EtcdOptions;
-import dev.kaptan.cli.config.ListenPorts;
+import dev.kaptan.cli.config.ListenPortChecker;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.doctor.Doctor;
+import dev.kaptan.cli.doctor.DoctorChecks;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
-import dev.kaptan.cli.platform.Diagnosis;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.platform.DoctorReportPrinter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ import java.util.concurrent.Callable;
         footer = {"  kaptan doctor", "  kaptan doctor --port 7443"})
 final class DoctorCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = "--port",
@@ -50,8 +50,8 @@ final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        var diagnosis = new Diagnosis(System.out::println);
-        new Doctor(cluster, diagnosis, System.getenv()).checkHost();
+        var diagnosis = new DoctorReportPrinter(System.out::println);
+        new DoctorChecks(cluster, diagnosis, System.getenv()).checkHost();
         EngineCommand.pendingUpdate(cluster.directory()).ifPresent(diagnosis::note);
         int status = 0;
         if (cluster.state().isStopped()) {
@@ -66,7 +66,8 @@ final class DoctorCommand implements Callable<Integer> {
         return diagnosis.isHealthy() && status == 0 ? 0 : 1;
     }
 
-    private void checkPorts(ClusterHandle cluster, Diagnosis diagnosis) throws IOException {
+    private void checkPorts(ClusterHandle cluster, DoctorReportPrinter diagnosis)
+            throws IOException {
         var config = new ConfigFile(cluster.directory()).readAnyFormat();
         var options =
                 new ClusterOptions(
@@ -79,7 +80,7 @@ final class DoctorCommand implements Callable<Integer> {
                         new NodeEngine.Simulated(),
                         ServiceNetwork.DEFAULT,
                         EtcdOptions.endpoints(config));
-        var problems = ListenPorts.problems(options);
+        var problems = ListenPortChecker.problems(options);
         problems.forEach(diagnosis::problem);
         if (problems.isEmpty()) {
             diagnosis.ok(

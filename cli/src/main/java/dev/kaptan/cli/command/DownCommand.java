@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
 
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
         footer = {"  kaptan down", "  kaptan down --name staging"})
 final class DownCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

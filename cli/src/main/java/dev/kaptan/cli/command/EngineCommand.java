@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.runtime.embedded.EngineUpdater;
 
 import picocli.CommandLine.Command;
@@ -22,7 +22,7 @@ public final class EngineCommand {
             "Kaptan has not downloaded any packages for this cluster: update its engine with the"
                     + " host's package manager.";
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     /**
      * Returns a notice for the startup output, based on the last check; empty if all packages are

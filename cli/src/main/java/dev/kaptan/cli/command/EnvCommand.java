@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterSelector;
-import dev.kaptan.cli.platform.Shell;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.platform.ShellQuoting;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
         footer = "  eval \"$(kaptan env)\"")
 final class EnvCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException {
@@ -44,6 +44,6 @@ final class EnvCommand implements Callable<Integer> {
     }
 
     private static void export(String variable, Object value) {
-        System.out.println("export " + variable + "=" + Shell.alwaysQuote(value.toString()));
+        System.out.println("export " + variable + "=" + ShellQuoting.alwaysQuote(value.toString()));
     }
 }

@@ -13,7 +13,7 @@ import dev.kaptan.cli.join.JoinedNodeConfig;
 import dev.kaptan.cli.join.NodeJoiner;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.pki.NodeCredentials;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.service.HostName;
@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/** Joins this host to a cluster; {@link NodeCommand} runs its node agent. */
+/** Joins this host to a cluster; {@link RunNodeAgentCommand} runs its node agent. */
 @Command(
         name = "join",
         description = {
@@ -56,7 +56,7 @@ public final class JoinCommand implements Callable<Integer> {
     static final class Flags implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {
-            return ConfigFlags.addFlags(spec, NodeCommand.SETTINGS);
+            return ConfigFlags.addFlags(spec, RunNodeAgentCommand.SETTINGS);
         }
     }
 
@@ -109,9 +109,9 @@ public final class JoinCommand implements Callable<Integer> {
                         .formatted(cluster.command("down"), cluster.command("reset"));
         return cluster.hasSharedControlPlane()
                 ? options.start(
-                        ClusterRole.CLUSTER,
+                        ClusterProcessRole.CLUSTER,
                         _ -> hint + ". " + cluster.command("up") + " starts it again.")
-                : options.start(ClusterRole.NODE, _ -> hint + " and kubectl delete node.");
+                : options.start(ClusterProcessRole.NODE, _ -> hint + " and kubectl delete node.");
     }
 
     /**
@@ -172,7 +172,7 @@ public final class JoinCommand implements Callable<Integer> {
         return certificateKey;
     }
 
-    /** Saves the files that a control plane node needs; {@link RunCommand} starts it. */
+    /** Saves the files that a control plane node needs; {@link RunClusterCommand} starts it. */
     private static void joinControlPlane(Path directory, ControlPlaneJoinData joinData)
             throws IOException {
         JoinedNodeArguments.reserveServiceNetwork(directory, joinData.serviceRange());

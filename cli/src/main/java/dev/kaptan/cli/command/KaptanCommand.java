@@ -38,12 +38,12 @@ public final class KaptanCommand implements Runnable {
                     DoctorCommand.class,
                     PauseCommand.class,
                     ResumeCommand.class,
-                    LoadCommand.class,
+                    LoadImageCommand.class,
                     SnapshotCommand.class,
                     BackupCommand.class,
                     RestoreCommand.class,
                     MigrateStateCommand.class,
-                    StoreCommand.class,
+                    StartStoreCommand.class,
                     TokenCommand.class,
                     JoinCommand.class,
                     EngineCommand.class,
@@ -56,11 +56,11 @@ public final class KaptanCommand implements Runnable {
                     VersionCommand.class,
                     HelpCommand.class,
                     CompleteNamesCommand.class,
-                    RunCommand.class,
+                    RunClusterCommand.class,
                     RunStoreCommand.class,
-                    NodeCommand.class,
-                    TrainCommand.class,
-                    CreateCacheCommand.class,
+                    RunNodeAgentCommand.class,
+                    AotTrainingCommand.class,
+                    CreateAotCacheCommand.class,
                     AwaitCommand.class,
                     PkiCommand.class);
 
@@ -136,8 +136,8 @@ public final class KaptanCommand implements Runnable {
         command.getErr()
                 .println(
                         failure instanceof ParameterException invalid
-                                ? UsageErrors.describe(invalid)
-                                : ErrorMessages.of(failure));
+                                ? UsageErrorFormatter.describe(invalid)
+                                : ErrorMessageFormatter.of(failure));
         return 1;
     }
 

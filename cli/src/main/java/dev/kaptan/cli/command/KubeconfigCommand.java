@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.kubeconfig.UserKubeconfig;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.platform.UserDirectories;
 
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ final class KubeconfigCommand implements Callable<Integer> {
                             + " removes it again")
     private boolean merge;
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException {

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
-import dev.kaptan.cli.platform.Programs;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.platform.ExternalPrograms;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +31,7 @@ public final class KubectlCommand implements Callable<Integer> {
     private static final String NAME = "--name";
     private static final String DATA_DIR = "--data-dir";
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Parameters(paramLabel = "ARGUMENT", description = "Arguments of kubectl")
     private List<String> arguments = List.of();
@@ -55,7 +55,7 @@ public final class KubectlCommand implements Callable<Integer> {
         }
         var directory = options.get(DATA_DIR);
         return run(
-                ClusterSelector.select(
+                ClusterSelectionOptions.select(
                         options.get(NAME), directory == null ? null : Path.of(directory)),
                 List.copyOf(rest));
     }
@@ -64,13 +64,13 @@ public final class KubectlCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         cluster.requireNotPaused();
         var kubeconfig = cluster.require(cluster.layout().kubeconfig());
-        if (!Programs.isInstalled("kubectl")) {
+        if (!ExternalPrograms.isInstalled("kubectl")) {
             throw new IllegalArgumentException(
                     "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools/");
         }
         var command = new ProcessBuilder("kubectl");
         command.command().addAll(arguments);
         command.environment().put("KUBECONFIG", kubeconfig.toString());
-        return Programs.runInteractively(command);
+        return ExternalPrograms.runInteractively(command);
     }
 }

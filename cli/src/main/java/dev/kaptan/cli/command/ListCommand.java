@@ -2,7 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.output.TextTable;
 
@@ -45,7 +45,7 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static String state(ClusterState state) {
-        return state.role() == ClusterRole.STORE
+        return state.role() == ClusterProcessRole.STORE
                 ? "store"
                 : state.phase().name().toLowerCase(Locale.ROOT);
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.store.EtcdctlEndpoints;
+import dev.kaptan.cli.store.EtcdctlEndpointParser;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreMigration;
 
@@ -86,8 +86,8 @@ public final class MigrateStateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var source = EtcdctlEndpoints.of(from, fromCa, fromCertificate, fromKey);
-        var target = EtcdctlEndpoints.of(to, toCa, toCertificate, toKey);
+        var source = EtcdctlEndpointParser.of(from, fromCa, fromCertificate, fromKey);
+        var target = EtcdctlEndpointParser.of(to, toCa, toCertificate, toKey);
         try (var read = StoreClient.of(source);
                 var written = StoreClient.of(target)) {
             var outcome =

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterPause;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterPauser;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,14 +16,14 @@ import java.util.concurrent.Callable;
         footer = {"  kaptan pause", "  kaptan resume"})
 final class PauseCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
         System.out.printf(
                 "Kaptan is %s: %s resumes it.%n",
-                new ClusterPause(cluster).pause() ? "paused" : "already paused",
+                new ClusterPauser(cluster).pause() ? "paused" : "already paused",
                 cluster.command("resume"));
         return 0;
     }

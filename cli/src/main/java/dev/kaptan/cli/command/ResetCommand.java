@@ -1,16 +1,16 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ControlPlaneDeparture;
-import dev.kaptan.cli.cluster.LeftoverServiceRules;
+import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
+import dev.kaptan.cli.cluster.LocalStoreMemberRemover;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.engine.NodeCleanup;
 import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.engine.StoppedNodeCleaner;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
@@ -43,7 +43,7 @@ public final class ResetCommand implements Callable<Integer> {
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(1);
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = "--force",
@@ -61,7 +61,7 @@ public final class ResetCommand implements Callable<Integer> {
         var dataDirectory = cluster.directory();
         if (!force) {
             // Leave the store before stopping, while this member can still vote for its removal.
-            new ControlPlaneDeparture(dataDirectory, LEAVE_TIMEOUT).leave();
+            new LocalStoreMemberRemover(dataDirectory, LEAVE_TIMEOUT).leave();
         }
         cluster.bootService().uninstall();
         new ClusterStopper(cluster).stop(System.out::println);
@@ -93,7 +93,7 @@ public final class ResetCommand implements Callable<Integer> {
                 System.out.println("Removed the cluster from " + kubeconfig.file() + ".");
             }
         } catch (IOException | IllegalArgumentException e) {
-            System.err.println(ErrorMessages.of(e));
+            System.err.println(ErrorMessageFormatter.of(e));
         }
     }
 
@@ -103,7 +103,7 @@ public final class ResetCommand implements Callable<Integer> {
                 DataDirectoryLayout.children(
                                 new DataDirectoryLayout(dataDirectory).nodeDirectories())
                         .stream()
-                        .map(node -> new NodeCleanup(dataDirectory, node))
+                        .map(node -> new StoppedNodeCleaner(dataDirectory, node))
                         .toList();
         if (chosen instanceof NodeEngine.Docker) { // an embedded engine is removed as a whole
             for (var node : nodes) {
@@ -115,7 +115,7 @@ public final class ResetCommand implements Callable<Integer> {
         if (chosen instanceof NodeEngine.Docker docker && services.isLast()) {
             removeNetwork(docker);
         }
-        new LeftoverServiceRules(dataDirectory, ranges).remove(chosen);
+        new LeftoverServiceRulesCleaner(dataDirectory, ranges).remove(chosen);
         var own = EngineSelector.directory(dataDirectory);
         if (chosen instanceof NodeEngine.Embedded || Files.exists(own)) {
             EmbeddedEngine.remove(own); // an engine that never ran has also reserved a Pod CIDR
@@ -128,7 +128,7 @@ public final class ResetCommand implements Callable<Integer> {
     /** Removes the Docker network that all clusters share; call only for the last one. */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
-        var settings = DockerSettings.of("reset", engine.host(), NodeCleanup.NETWORK, range);
+        var settings = DockerSettings.of("reset", engine.host(), StoppedNodeCleaner.NETWORK, range);
         try (var runtime = DockerRuntime.of(settings)) {
             runtime.removeNetwork();
         } catch (ContainerRuntimeException e) {

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.cluster.LeftoverServiceRules;
+import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.config.StoreMember;
@@ -10,14 +10,14 @@ import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.store.BackupEncryptionKeys;
-import dev.kaptan.cli.store.Snapshots;
+import dev.kaptan.cli.store.StoreSnapshotRepository;
 import dev.kaptan.state.backup.BackupFile;
-import dev.kaptan.state.restore.RestoredMember;
-import dev.kaptan.state.restore.StagedDirectories;
+import dev.kaptan.state.restore.AtomicDirectoryReplacer;
+import dev.kaptan.state.restore.RestoredClusterState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "File that kaptan backup wrote")
     private Path file = Path.of("");
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = "--member-dir",
@@ -70,7 +70,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--bump-revision",
             paramLabel = "COUNT",
-            defaultValue = "" + RestoredMember.DEFAULT_REVISION_BUMP,
+            defaultValue = "" + RestoredClusterState.DEFAULT_REVISION_BUMP,
             description = "Amount to add to the backup's revision")
     private long bump;
 
@@ -111,8 +111,8 @@ public final class RestoreCommand implements Callable<Integer> {
                                 + " only one left");
             }
             var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
-            var size = new StoreTopology(held.path());
-            int members = size.members();
+            var membersFile = new StoreTopology(held.path());
+            int members = membersFile.members();
             long minRevision = currentRevision(held.path());
             var restored =
                     restore(held.path(), StoreMember.directories(members), name, minRevision);
@@ -120,10 +120,10 @@ public final class RestoreCommand implements Callable<Integer> {
                     held.path(),
                     ServiceNetwork.of(
                             restored.store().view().value(ServiceNetwork.KUBERNETES_SERVICE_KEY)));
-            size.record(members);
+            membersFile.record(members);
             var plane = ControlPlaneConfig.read(held.path());
             if (plane != null) {
-                plane.alone(name).write(held.path());
+                plane.asSingleMember(name).write(held.path());
             }
             reportMissingKeys(held.path(), BackupEncryptionKeys.of(restored.store().view()));
         }
@@ -132,7 +132,7 @@ public final class RestoreCommand implements Callable<Integer> {
     /** Returns the revision of the store being replaced, or 0 if it is missing or unreadable. */
     private static long currentRevision(Path directory) {
         try {
-            return new Snapshots(directory).stoppedStoreRevision();
+            return new StoreSnapshotRepository(directory).stoppedStoreRevision();
         } catch (IOException | RuntimeException damaged) {
             return 0;
         }
@@ -145,7 +145,7 @@ public final class RestoreCommand implements Callable<Integer> {
         if (network != null && !network.equals(choice.saved())) {
             var ranges = choice.release();
             if (!ranges.isEmpty()) {
-                new LeftoverServiceRules(directory, ranges)
+                new LeftoverServiceRulesCleaner(directory, ranges)
                         .remove(EngineSelector.of(directory, null));
             }
             choice.reserve(network);
@@ -195,9 +195,9 @@ public final class RestoreCommand implements Callable<Integer> {
      * @param minRevision the highest revision already used, which must not be reused even if a
      *     backup is restored twice
      */
-    private RestoredMember restore(
+    private RestoredClusterState restore(
             Path parent, List<String> names, String newToken, long minRevision) throws IOException {
-        var staged = new StagedDirectories(parent, names);
+        var staged = new AtomicDirectoryReplacer(parent, names);
         staged.finish();
         for (var name : names) {
             if (!force && !isEmpty(parent.resolve(name))) {
@@ -210,8 +210,8 @@ public final class RestoreCommand implements Callable<Integer> {
             }
         }
         var backup = new BackupFile(file).read();
-        long leap = bump == 0 ? 0 : Math.max(bump, minRevision + 1 - backup.revision());
-        var member = RestoredMember.of(backup, leap, newToken);
+        long revisionBump = bump == 0 ? 0 : Math.max(bump, minRevision + 1 - backup.revision());
+        var member = RestoredClusterState.of(backup, revisionBump, newToken);
         for (var name : names) {
             member.write(staged.stage(name));
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterPause;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterPauser;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 @Command(name = "resume", description = "Resume a paused cluster.", footer = "  kaptan resume")
 final class ResumeCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -24,7 +24,7 @@ final class ResumeCommand implements Callable<Integer> {
 
     static void resume(ClusterHandle cluster) throws IOException, InterruptedException {
         System.out.println(
-                new ClusterPause(cluster).resume()
+                new ClusterPauser(cluster).resume()
                         ? "Kaptan has resumed."
                         : "Kaptan is not paused.");
     }

@@ -57,7 +57,7 @@ final class RunStoreCommand implements Callable<Integer> {
         new ClusterProcess(options)
                 .runStore(store -> {
                     new ConfigFile(dataDirectory).write(config);
-                    RunCommand.announce(
+                    RunClusterCommand.announce(
                             options,
                             store,
                             new SupervisorClient.Ready(

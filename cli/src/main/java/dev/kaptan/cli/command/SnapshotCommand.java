@@ -4,10 +4,10 @@ import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterRole;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.platform.Platform;
-import dev.kaptan.cli.store.Snapshots;
+import dev.kaptan.cli.store.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,7 +57,7 @@ public final class SnapshotCommand implements Callable<Integer> {
             description = "Name of the snapshot")
     private String name = "";
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException {
@@ -81,7 +81,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     }
 
     private String inCluster(ClusterHandle cluster) throws IOException {
-        if (cluster.requireRunning().role() == ClusterRole.STORE) {
+        if (cluster.requireRunning().role() == ClusterProcessRole.STORE) {
             throw new IllegalArgumentException(
                     "only the store is running: " + cluster.command("down") + " stops it");
         }
@@ -89,7 +89,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     }
 
     private String onDisk(Path directory) throws IOException {
-        var snapshots = new Snapshots(directory);
+        var snapshots = new StoreSnapshotRepository(directory);
         try (var _ = Platform.current().createPrivateFiles()) {
             return switch (action) {
                 case LIST -> snapshots.list();
@@ -100,7 +100,7 @@ public final class SnapshotCommand implements Callable<Integer> {
         }
     }
 
-    private String load(Path directory, Snapshots snapshots) throws IOException {
+    private String load(Path directory, StoreSnapshotRepository snapshots) throws IOException {
         ControlPlaneConfig.requireSingleNode(directory, "cannot load a snapshot");
         try (var _ = DataDirectory.open(directory)) {
             return snapshots.load(name, snapshots.stoppedStoreRevision());

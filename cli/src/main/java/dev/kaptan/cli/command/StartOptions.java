@@ -5,8 +5,8 @@ import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterRole;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.supervisor.SupervisorClient;
 
 import picocli.CommandLine.Mixin;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 /** The options of the commands that start a cluster's JVM. */
 final class StartOptions {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(names = "--foreground", description = "Stay in the foreground until Ctrl-C")
     private boolean foreground;
@@ -59,7 +59,7 @@ final class StartOptions {
      *
      * @param nextSteps returns the text that follows a start in the background
      */
-    int start(ClusterRole role, Function<SupervisorClient.Ready, String> nextSteps)
+    int start(ClusterProcessRole role, Function<SupervisorClient.Ready, String> nextSteps)
             throws IOException, InterruptedException {
         var launcher = new ClusterLauncher(cluster(), System.out);
         if (foreground) {

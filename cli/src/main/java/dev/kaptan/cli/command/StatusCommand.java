@@ -2,13 +2,13 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.join.JoinedNodeConfig;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.status.StatusReport;
 import dev.kaptan.cli.store.StoreOptions;
 import dev.kaptan.state.client.StoreClient;
-import dev.kaptan.state.client.StoreReport;
+import dev.kaptan.state.client.StoreStatusReport;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +81,9 @@ final class StatusCommand implements Callable<Integer> {
             case RUNNING ->
                     "%s is running (%s)."
                             .formatted(
-                                    state.role() == ClusterRole.STORE ? "Only the store" : "Kaptan",
+                                    state.role() == ClusterProcessRole.STORE
+                                            ? "Only the store"
+                                            : "Kaptan",
                                     process);
         };
     }
@@ -108,7 +110,7 @@ final class StatusCommand implements Callable<Integer> {
 
     private int printStore() throws IOException {
         try (var client = StoreClient.of(store.endpoints())) {
-            var report = StoreReport.of(client);
+            var report = StoreStatusReport.of(client);
             print(report, MemberTable.of(report.members()));
             return report.healthy() ? 0 : 1;
         }

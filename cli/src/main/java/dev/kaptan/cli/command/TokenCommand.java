@@ -1,16 +1,16 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.join.BootstrapResources;
+import dev.kaptan.cli.join.BootstrapResourceCreator;
 import dev.kaptan.cli.join.CaCertHash;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.pki.ControlPlaneKeys;
 import dev.kaptan.cli.store.StoreEndpointsFile;
@@ -44,7 +44,7 @@ public final class TokenCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Command(
             name = "create",
@@ -74,14 +74,14 @@ public final class TokenCommand {
             openControlPlane(cluster);
         }
         var dataDirectory = cluster.directory();
-        try (var client = ApiClients.client(kubeconfig)) {
+        try (var client = ApiClientFactory.client(kubeconfig)) {
             var plane = ControlPlaneConfig.read(dataDirectory);
             var server =
                     plane == null
                             ? advertisedEndpoint(client)
                             : plane.address() + ":" + plane.port();
             var ca = Files.readString(new DataDirectoryLayout(dataDirectory).caCertificate());
-            var objects = new BootstrapResources(client);
+            var objects = new BootstrapResourceCreator(client);
             objects.enableJoin(
                     "https://" + server,
                     ca,
@@ -126,7 +126,7 @@ public final class TokenCommand {
      * @return the additional flags for the join command
      */
     private static String uploadKeys(
-            Path dataDirectory, BootstrapResources objects, BootstrapToken token)
+            Path dataDirectory, BootstrapResourceCreator objects, BootstrapToken token)
             throws IOException {
         var plane = ControlPlaneConfig.read(dataDirectory);
         if (plane == null) {

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.UiLoginLink;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.api.UiLoginLinkFactory;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,13 +19,14 @@ import java.util.concurrent.Callable;
         footer = "  kaptan ui")
 public final class UiCommand implements Callable<Integer> {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
     public Integer call() throws IOException {
         var cluster = selector.cluster();
         cluster.requireRunning();
-        System.out.println(UiLoginLink.create(cluster.require(cluster.layout().kubeconfig())));
+        System.out.println(
+                UiLoginLinkFactory.create(cluster.require(cluster.layout().kubeconfig())));
         return 0;
     }
 }

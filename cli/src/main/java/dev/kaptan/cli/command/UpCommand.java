@@ -4,7 +4,7 @@ import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterRole;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.supervisor.SupervisorClient;
 
@@ -43,7 +43,7 @@ final class UpCommand implements Callable<Integer> {
         }
         var state = new ClusterLauncher(cluster, System.out).stateBeforeStart();
         if (state.isStopped()) {
-            return options.start(ClusterRole.CLUSTER, ready -> nextSteps(cluster, ready));
+            return options.start(ClusterProcessRole.CLUSTER, ready -> nextSteps(cluster, ready));
         }
         reportRunning(cluster, state);
         return 0;
@@ -51,7 +51,7 @@ final class UpCommand implements Callable<Integer> {
 
     private void reportRunning(ClusterHandle cluster, ClusterState state)
             throws IOException, InterruptedException {
-        if (state.role() == ClusterRole.STORE) {
+        if (state.role() == ClusterProcessRole.STORE) {
             throw new IllegalArgumentException(
                     "only the store is running on %s (%s): %s stops it"
                             .formatted(

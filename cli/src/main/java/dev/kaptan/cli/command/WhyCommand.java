@@ -2,8 +2,8 @@ package dev.kaptan.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.cli.api.ApiClients;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.api.ApiClientFactory;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -45,7 +45,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Parameters(index = "0", paramLabel = "USER", description = "Name of the user")
     private String user = "";
@@ -95,7 +95,7 @@ public final class WhyCommand implements Callable<Integer> {
         }
         var cluster = selector.cluster();
         cluster.requireRunning();
-        try (var client = ApiClients.client(cluster.require(cluster.layout().kubeconfig()))) {
+        try (var client = ApiClientFactory.client(cluster.require(cluster.layout().kubeconfig()))) {
             for (String body : manifest == null ? List.of(EMPTY_BODY) : documents(manifest)) {
                 System.out.println(
                         client.raw("/kaptan/why?" + query(), "POST", body).stripTrailing());

@@ -94,7 +94,7 @@ public final class ConfigFlags implements IModelTransformer {
         DataDirectoryMarker.claim(dataDirectory);
         String name = spec.findOption(NAME).getValue();
         if (name != null) {
-            new NamedCluster(dataDirectory).prepare(name, flags);
+            new NamedClusterInitializer(dataDirectory).prepare(name, flags);
         }
         return new ConfigFile(dataDirectory).read().with(flags);
     }

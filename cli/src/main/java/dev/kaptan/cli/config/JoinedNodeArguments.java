@@ -81,10 +81,11 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
                 property("tools-dir", EngineSelector.tools(directory)),
                 property("cluster-cidr", member.podRange()),
                 property("listen", member.address() + ":" + KUBELET_PORT),
-                property("node-pressure.eviction-hard", WorkstationThresholds.EVICTION_HARD),
+                property(
+                        "node-pressure.eviction-hard", WorkstationEvictionThresholds.EVICTION_HARD),
                 property(
                         "node-pressure.image-gc-high-threshold-percent",
-                        WorkstationThresholds.IMAGE_GC_HIGH_THRESHOLD_PERCENT),
+                        WorkstationEvictionThresholds.IMAGE_GC_HIGH_THRESHOLD_PERCENT),
                 property("tls.certificate", files.certificate(CertificateUsage.SERVING)),
                 property("tls.key", files.key(CertificateUsage.SERVING)),
                 property("tls.client-ca", files.ca()));

@@ -3,10 +3,10 @@ package dev.kaptan.cli.config;
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.supervisor.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.runtime.host.KernelRoutes;
+import dev.kaptan.runtime.host.KernelRouteReader;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -64,7 +64,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
                 known = allocate();
             }
             if (!reserve(known)) {
-                new StartupProgress(dataDirectory)
+                new StartupProgressReporter(dataDirectory)
                         .report(CONFLICT_WARNING.formatted(known.services()));
             }
             return known;
@@ -101,7 +101,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     private ServiceNetwork allocate() throws IOException {
-        var range = claims.claimFirst(CANDIDATES, KernelRoutes.read(), dataDirectory);
+        var range = claims.claimFirst(CANDIDATES, KernelRouteReader.read(), dataDirectory);
         if (range == null) {
             throw new StartupException(
                     "no free Service CIDR between 10.96.0.0 and 10.127.255.255: remove a cluster or"

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.config;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -30,7 +30,7 @@ public record ServiceNetwork(Ipv4Cidr services) {
     private static final int PREFIX = 16;
     private static final int DNS_OFFSET = 10;
 
-    public static ServiceNetwork from(Ipv4 first) {
+    public static ServiceNetwork from(Ipv4Address first) {
         return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
     }
 
@@ -45,7 +45,7 @@ public record ServiceNetwork(Ipv4Cidr services) {
         try {
             var text = new String(kubernetes, StandardCharsets.UTF_8);
             var service = new KubernetesSerialization().unmarshal(text, Service.class);
-            return from(Ipv4.parse(service.getSpec().getClusterIP()).plus(-1));
+            return from(Ipv4Address.parse(service.getSpec().getClusterIP()).plus(-1));
         } catch (KubernetesClientException | IllegalArgumentException e) {
             return null; // the IP belongs to a smaller network than ours
         }

@@ -9,7 +9,7 @@ import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
-import dev.kaptan.runtime.embedded.NetworkTools;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
 import org.jspecify.annotations.Nullable;
 
@@ -201,7 +201,7 @@ public record EngineSelector(
 
     /** Returns the directory of the downloaded network tools that the host lacks. */
     public static Path tools(Path dataDirectory) {
-        return NetworkTools.directory(directory(dataDirectory));
+        return NetworkToolsFetcher.directory(directory(dataDirectory));
     }
 
     /**

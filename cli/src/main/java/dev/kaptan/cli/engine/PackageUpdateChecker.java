@@ -1,8 +1,8 @@
 package dev.kaptan.cli.engine;
 
-import dev.kaptan.cli.supervisor.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.runtime.embedded.EngineUpdater;
-import dev.kaptan.runtime.embedded.NetworkTools;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,13 +20,14 @@ public final class PackageUpdateChecker implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofHours(1);
 
     private final NodeEngine engine;
-    private final NetworkTools tools;
+    private final NetworkToolsFetcher tools;
     private final EngineUpdater updates;
-    private final Thread thread = Thread.ofVirtual().name("package-upkeep").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("package-update-checker").unstarted(this::run);
 
     private PackageUpdateChecker(Path dataDirectory, NodeEngine engine) {
         this.engine = engine;
-        this.tools = new NetworkTools(EngineSelector.tools(dataDirectory));
+        this.tools = new NetworkToolsFetcher(EngineSelector.tools(dataDirectory));
         this.updates = new EngineUpdater(EngineSelector.directory(dataDirectory));
     }
 
@@ -36,12 +37,12 @@ public final class PackageUpdateChecker implements AutoCloseable {
      */
     public static PackageUpdateChecker start(Path dataDirectory, NodeEngine engine)
             throws IOException, InterruptedException {
-        var upkeep = new PackageUpdateChecker(dataDirectory, engine);
-        if (upkeep.tools.failure() == null && upkeep.needsTools()) {
-            upkeep.tools.fetch(new StartupProgress(dataDirectory)::report);
+        var updateChecker = new PackageUpdateChecker(dataDirectory, engine);
+        if (updateChecker.tools.failure() == null && updateChecker.needsTools()) {
+            updateChecker.tools.fetch(new StartupProgressReporter(dataDirectory)::report);
         }
-        upkeep.thread.start();
-        return upkeep;
+        updateChecker.thread.start();
+        return updateChecker;
     }
 
     /** Returns whether network tools are missing and the Pods run on this host. */

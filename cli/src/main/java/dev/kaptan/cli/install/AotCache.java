@@ -57,7 +57,7 @@ public record AotCache(Installation installation) {
         long written = file.toFile().lastModified();
         return written > 0
                 && Stream.concat(
-                                Stream.of(installation.lib(), ClusterJvm.java()),
+                                Stream.of(installation.lib(), JvmCommandLineBuilder.java()),
                                 DataDirectoryLayout.children(installation.lib()).stream()
                                         .map(installation.lib()::resolve))
                         .allMatch(input -> input.toFile().lastModified() <= written);
@@ -95,7 +95,8 @@ public record AotCache(Installation installation) {
         var log = directory.resolve("train.log");
         Files.deleteIfExists(partial);
         var command =
-                new ArrayList<>(new ClusterJvm(installation).command(trainingOptions(partial)));
+                new ArrayList<>(
+                        new JvmCommandLineBuilder(installation).command(trainingOptions(partial)));
         command.add("train");
         int code =
                 new ProcessBuilder(command)

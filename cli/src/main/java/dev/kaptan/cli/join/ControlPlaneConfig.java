@@ -106,7 +106,7 @@ public record ControlPlaneConfig(
     }
 
     /** Returns a copy in which this node's member is the only one of a new store. */
-    public ControlPlaneConfig alone(String newStoreToken) {
+    public ControlPlaneConfig asSingleMember(String newStoreToken) {
         return new ControlPlaneConfig(
                 address, port, node, podRange, newStoreToken, List.of(), false);
     }

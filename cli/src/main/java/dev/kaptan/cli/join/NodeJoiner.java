@@ -3,8 +3,8 @@ package dev.kaptan.cli.join;
 import dev.kaptan.cli.pki.ControlPlaneKeys;
 import dev.kaptan.cli.pki.NodeCredentials;
 import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
@@ -57,15 +57,15 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     private JoinedNodeConfig join(BootstrapToken token, NodeCredentials files)
             throws IOException, InterruptedException {
         var address = localAddress();
-        var orders = new NodeCertificateRequester(files, server.toString(), address);
+        var requester = new NodeCertificateRequester(files, server.toString(), address);
         Map<String, String> settings;
         try (var client = asToken(token, files)) {
             settings = settings(client);
             requireUniqueNodeName(client);
-            orders.obtain(CertificateUsage.CLIENT, client);
+            requester.obtain(CertificateUsage.CLIENT, client);
         }
         try (var client = asNode(files)) {
-            orders.obtain(CertificateUsage.SERVING, client);
+            requester.obtain(CertificateUsage.SERVING, client);
         }
         var nodeConfig =
                 new JoinedNodeConfig(
@@ -126,7 +126,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     private KubernetesClient asToken(BootstrapToken token, NodeCredentials files) {
-        return ApiConnection.open(
+        return KubernetesClientFactory.open(
                 new Credentials.Explicit(server.toString(), files.ca(), null, null, token.text()),
                 "join");
     }
@@ -143,12 +143,13 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
             Path dataDirectory, JoinedNodeConfig nodeConfig, URI server, Instant now)
             throws IOException, InterruptedException {
         var files = new NodeCredentials(dataDirectory, nodeConfig.node());
-        var orders = new NodeCertificateRequester(files, server.toString(), nodeConfig.address());
+        var requester =
+                new NodeCertificateRequester(files, server.toString(), nodeConfig.address());
         boolean renewed = false;
         for (var certificateUsage : CertificateUsage.values()) {
             if (!files.isCurrent(certificateUsage, now)) {
                 try (var client = asNode(files)) {
-                    orders.obtain(certificateUsage, client);
+                    requester.obtain(certificateUsage, client);
                     renewed = true;
                 } catch (JoinException rejected) {
                     if (!files.isValid(certificateUsage, now)) {
@@ -164,7 +165,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     private static KubernetesClient asNode(NodeCredentials files) {
-        return ApiConnection.open(new Credentials.Kubeconfig(files.kubeconfig()), "join");
+        return KubernetesClientFactory.open(new Credentials.Kubeconfig(files.kubeconfig()), "join");
     }
 
     /** Returns the local address used to reach the server, which the node advertises. */
@@ -180,7 +181,7 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
             ConfigMap found =
                     client.configMaps()
                             .inNamespace("kube-system")
-                            .withName(BootstrapResources.SETTINGS)
+                            .withName(BootstrapResourceCreator.SETTINGS)
                             .get();
             if (found != null && found.getData() != null) {
                 return found.getData();

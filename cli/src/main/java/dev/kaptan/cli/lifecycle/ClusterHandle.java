@@ -6,7 +6,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.platform.BootService;
 import dev.kaptan.cli.platform.Platform;
-import dev.kaptan.cli.platform.Shell;
+import dev.kaptan.cli.platform.ShellQuoting;
 import dev.kaptan.cli.supervisor.PauseMarker;
 import dev.kaptan.cli.supervisor.RestartHistory;
 import dev.kaptan.cli.supervisor.SupervisorClient;
@@ -36,7 +36,7 @@ public record ClusterHandle(Installation installation, Path directory) {
         var name = name();
         var selector =
                 name == null
-                        ? " --data-dir " + Shell.quote(directory.toString())
+                        ? " --data-dir " + ShellQuoting.quote(directory.toString())
                         : name.equals(Installation.DEFAULT_CLUSTER) ? "" : " --name " + name;
         return installation.command() + " " + command + selector;
     }
@@ -67,11 +67,11 @@ public record ClusterHandle(Installation installation, Path directory) {
 
     public ClusterState state() {
         var supervisor = new SupervisorClient(layout()).status();
-        var process = new ClusterProcesses(layout()).cluster();
+        var process = new ClusterProcessFinder(layout()).cluster();
         return new ClusterState(
                 phase(supervisor, process),
                 process,
-                process == null ? ClusterRole.CLUSTER : ClusterProcesses.roleOf(process),
+                process == null ? ClusterProcessRole.CLUSTER : ClusterProcessFinder.roleOf(process),
                 supervisor == null ? RestartHistory.NONE : supervisor.restarts());
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.lifecycle;
 
 import dev.kaptan.cli.install.AotCache;
-import dev.kaptan.cli.install.ClusterJvm;
+import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.cli.supervisor.SupervisorMain;
 
@@ -35,7 +35,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      *
      * @return the exit code of the cluster's JVM
      */
-    public int runInForeground(ClusterRole role, List<String> flags)
+    public int runInForeground(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
         prepare(role);
         return new SupervisorMain(cluster.directory(), role.command(), flags, jvm(List.of()), true)
@@ -47,11 +47,11 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      *
      * @throws IllegalArgumentException if it does not start, or cannot apply all of its options
      */
-    public SupervisorClient.Ready start(ClusterRole role, List<String> flags)
+    public SupervisorClient.Ready start(ClusterProcessRole role, List<String> flags)
             throws IOException, InterruptedException {
         prepare(role);
         var installation = cluster.installation();
-        var command = new ArrayList<>(new ClusterJvm(installation).supervisorCommand());
+        var command = new ArrayList<>(new JvmCommandLineBuilder(installation).supervisorCommand());
         command.addAll(List.of(cluster.directory().toString(), role.command()));
         command.addAll(flags);
         command.add("--");
@@ -68,7 +68,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
             throw failure(output, output.strip());
         }
         var ready = awaitReady();
-        if (role == ClusterRole.CLUSTER && new AotCache(installation).isMissing()) {
+        if (role == ClusterProcessRole.CLUSTER && new AotCache(installation).isMissing()) {
             new ProcessBuilder(installation.script().toString(), "create-cache")
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -81,9 +81,9 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      * Resumes a paused cluster, and creates the AOT cache of a checkout. A release archive creates
      * it in the background after its first start.
      */
-    private void prepare(ClusterRole role) throws IOException, InterruptedException {
-        new ClusterPause(cluster).resumeIfPaused();
-        if (role == ClusterRole.CLUSTER && cluster.installation().checkout() != null) {
+    private void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
+        new ClusterPauser(cluster).resumeIfPaused();
+        if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
             new AotCache(cluster.installation()).create(out::println);
         }
     }
@@ -91,7 +91,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     private List<String> jvm(List<String> options) throws IOException {
         var all = new ArrayList<>(options);
         all.addAll(new AotCache(cluster.installation()).jvmOptions());
-        return new ClusterJvm(cluster.installation()).command(all);
+        return new JvmCommandLineBuilder(cluster.installation()).command(all);
     }
 
     /** Waits for a cluster that is starting; see {@link #start}. */

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param process the cluster's JVM, or null while there is none
  */
 public record ClusterState(
-        Phase phase, @Nullable ProcessHandle process, ClusterRole role, RestartHistory restarts) {
+        Phase phase,
+        @Nullable ProcessHandle process,
+        ClusterProcessRole role,
+        RestartHistory restarts) {
 
     /** The phase of the cluster's life cycle. */
     public enum Phase {

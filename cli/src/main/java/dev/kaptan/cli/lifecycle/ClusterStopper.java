@@ -31,7 +31,7 @@ public record ClusterStopper(ClusterHandle cluster) {
 
     boolean stop(Consumer<String> progress, Duration timeout, BootService service)
             throws IOException, InterruptedException {
-        new ClusterPause(cluster).resumeIfPaused();
+        new ClusterPauser(cluster).resumeIfPaused();
         if (isStopped()) {
             return false;
         }
@@ -65,7 +65,7 @@ public record ClusterStopper(ClusterHandle cluster) {
      * Returns the processes to stop, the supervisor first so that it does not restart the cluster.
      */
     private Stream<ProcessHandle> processes() {
-        var processes = new ClusterProcesses(cluster.layout());
+        var processes = new ClusterProcessFinder(cluster.layout());
         return Stream.concat(
                 Stream.ofNullable(processes.supervisor()), Stream.ofNullable(processes.cluster()));
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.manifests;
 
-import dev.kaptan.client.manifest.CrdReadiness;
+import dev.kaptan.client.manifest.CrdEstablishedWaiter;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
@@ -177,7 +177,7 @@ final class ManifestApplier {
                     .fieldManager(FIELD_MANAGER)
                     .forceConflicts()
                     .serverSideApply();
-            CrdReadiness.awaitEstablished(client, object);
+            CrdEstablishedWaiter.awaitEstablished(client, object);
         } catch (KubernetesClientException rejection) {
             throw manifest.rejected(rejection);
         }

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.output;
 
-import dev.kaptan.state.client.StoreReport.MemberReport;
+import dev.kaptan.state.client.StoreStatusReport.MemberReport;
 
 import java.util.ArrayList;
 import java.util.List;

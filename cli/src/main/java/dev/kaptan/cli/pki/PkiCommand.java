@@ -90,7 +90,7 @@ public final class PkiCommand implements Callable<Integer> {
         var pki = new ClusterPki(out, Clock.systemUTC());
         pki.ensure(subjects);
         if (keys != null) {
-            new ServiceKeyDirectories(pki).distribute(keys, nodes);
+            new ComponentKeyDistributor(pki).distribute(keys, nodes);
         }
     }
 }

@@ -67,6 +67,8 @@ public interface BootService {
     static IllegalArgumentException unsupported(Spec spec) {
         return new IllegalArgumentException(
                 "this host does not run systemd: configure its service manager to run: "
-                        + spec.start().stream().map(Shell::quote).collect(Collectors.joining(" ")));
+                        + spec.start().stream()
+                                .map(ShellQuoting::quote)
+                                .collect(Collectors.joining(" ")));
     }
 }

@@ -24,7 +24,7 @@ final class BsdPlatform extends PosixPlatform {
 
     @Override
     public void checkHost(
-            Diagnosis diagnosis, boolean simulated, boolean hasPods, Path networkTools) {
+            DoctorReportPrinter diagnosis, boolean simulated, boolean hasPods, Path networkTools) {
         if (!simulated) {
             diagnosis.note(
                     "real containers are supported on Linux only: use kaptan up --engine"

@@ -41,7 +41,7 @@ final class LinuxPlatform extends PosixPlatform {
 
     @Override
     public void checkHost(
-            Diagnosis diagnosis, boolean simulated, boolean hasPods, Path networkTools)
+            DoctorReportPrinter diagnosis, boolean simulated, boolean hasPods, Path networkTools)
             throws IOException, InterruptedException {
         checkMemory(diagnosis);
         checkInotify(diagnosis);
@@ -68,7 +68,7 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    private void checkMemory(Diagnosis diagnosis) throws IOException {
+    private void checkMemory(DoctorReportPrinter diagnosis) throws IOException {
         var available =
                 Pattern.compile("MemAvailable:\\s*(\\d+)").matcher(read(proc.resolve("meminfo")));
         if (available.find()) {
@@ -83,7 +83,7 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    private void checkInotify(Diagnosis diagnosis) throws IOException {
+    private void checkInotify(DoctorReportPrinter diagnosis) throws IOException {
         if (sysctl("fs/inotify/max_user_instances") < MIN_INOTIFY_INSTANCES
                 || sysctl("fs/inotify/max_user_watches") < MIN_INOTIFY_WATCHES) {
             diagnosis.problem(
@@ -95,7 +95,7 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    private static void checkResolver(Diagnosis diagnosis) throws IOException {
+    private static void checkResolver(DoctorReportPrinter diagnosis) throws IOException {
         if (read(Path.of("/etc/resolv.conf"))
                 .lines()
                 .anyMatch(line -> line.startsWith("nameserver"))) {
@@ -106,11 +106,13 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    private static void checkNft(Diagnosis diagnosis, Path networkTools) throws IOException {
+    private static void checkNft(DoctorReportPrinter diagnosis, Path networkTools)
+            throws IOException {
         var failure = read(networkTools.resolve("failure")).strip();
-        if (Programs.isInstalled("nft") || Files.isExecutable(networkTools.resolve("bin/nft"))) {
+        if (ExternalPrograms.isInstalled("nft")
+                || Files.isExecutable(networkTools.resolve("bin/nft"))) {
             diagnosis.ok("nft");
-        } else if (failure.isEmpty() && Programs.isInstalled("apt-get")) {
+        } else if (failure.isEmpty() && ExternalPrograms.isInstalled("apt-get")) {
             diagnosis.ok("no nft: Kaptan downloads it");
         } else {
             diagnosis.problem(
@@ -119,10 +121,10 @@ final class LinuxPlatform extends PosixPlatform {
         }
     }
 
-    private static void checkFirewall(Diagnosis diagnosis) throws InterruptedException {
+    private static void checkFirewall(DoctorReportPrinter diagnosis) throws InterruptedException {
         var rules =
-                Programs.run(List.of("iptables", "-S", "FORWARD")).output()
-                        + Programs.run(List.of("nft", "list", "ruleset")).output();
+                ExternalPrograms.run(List.of("iptables", "-S", "FORWARD")).output()
+                        + ExternalPrograms.run(List.of("nft", "list", "ruleset")).output();
         var lowerCase = rules.toLowerCase(Locale.ROOT);
         if (FORWARD_DROP.matcher(rules).find()
                 && !lowerCase.contains("docker")

@@ -55,6 +55,7 @@ public interface Platform {
     BootService bootService(String name, Path dataDirectory);
 
     /** Checks the kernel settings and the memory that a cluster needs. */
-    void checkHost(Diagnosis diagnosis, boolean simulated, boolean hasPods, Path networkTools)
+    void checkHost(
+            DoctorReportPrinter diagnosis, boolean simulated, boolean hasPods, Path networkTools)
             throws IOException, InterruptedException;
 }

@@ -68,7 +68,7 @@ record SystemdService(
             throw new IOException("systemd rejected " + unit);
         }
         // Enable lingering; otherwise a user's services run only while the user is logged in.
-        return system || Programs.run(List.of("loginctl", "enable-linger")).succeeded()
+        return system || ExternalPrograms.run(List.of("loginctl", "enable-linger")).succeeded()
                 ? List.of()
                 : List.of(
                         "It starts only when you log in, until you run: sudo loginctl enable-linger"
@@ -166,7 +166,8 @@ record SystemdService(
     }
 
     private boolean run(String... arguments) throws InterruptedException {
-        return Programs.run(Stream.concat(systemctl.stream(), Stream.of(arguments)).toList())
+        return ExternalPrograms.run(
+                        Stream.concat(systemctl.stream(), Stream.of(arguments)).toList())
                 .succeeded();
     }
 }

@@ -17,9 +17,9 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
      * closed.
      */
     void run(Runnable end) {
-        var back = Thread.ofVirtual().name("relay-back").start(() -> copy(upstream, client));
+        var back = Thread.ofVirtual().name("relay-downstream").start(() -> copy(upstream, client));
         Thread.ofVirtual()
-                .name("relay-forth")
+                .name("relay-upstream")
                 .start(() -> {
                     copy(client, upstream);
                     join(back);

@@ -1,15 +1,15 @@
 package dev.kaptan.cli.status;
 
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.cluster.ClusterReadiness;
-import dev.kaptan.cli.cluster.ManifestsOption;
+import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.cli.supervisor.RestartHistory;
 import dev.kaptan.state.client.StoreClient;
-import dev.kaptan.state.client.StoreReport;
-import dev.kaptan.state.client.StoreReport.MemberReport;
+import dev.kaptan.state.client.StoreStatusReport;
+import dev.kaptan.state.client.StoreStatusReport.MemberReport;
 import dev.kaptan.state.client.StoreUnreachableException;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -44,7 +44,7 @@ public record StatusReport(
 
     public static StatusReport of(Path dataDirectory, RestartHistory restarts) throws IOException {
         try (var client = StoreClient.of(new StoreEndpointsFile(dataDirectory).read())) {
-            return withApi(dataDirectory, restarts, StoreReport.of(client).members(), "");
+            return withApi(dataDirectory, restarts, StoreStatusReport.of(client).members(), "");
         } catch (StoreUnreachableException e) {
             return withApi(dataDirectory, restarts, List.of(), String.valueOf(e.getMessage()));
         }
@@ -56,9 +56,10 @@ public record StatusReport(
             List<MemberReport> members,
             String storeProblem)
             throws IOException {
-        var manifests = new ManifestsOption(dataDirectory).lastReport();
+        var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
 
-        try (var client = ApiClients.client(new DataDirectoryLayout(dataDirectory).kubeconfig())) {
+        try (var client =
+                ApiClientFactory.client(new DataDirectoryLayout(dataDirectory).kubeconfig())) {
             var url = client.getMasterUrl().toString();
             try {
                 var state = client.raw("/readyz");
@@ -89,7 +90,9 @@ public record StatusReport(
 
     /** Returns whether the API server and the store are healthy; nodes are not considered. */
     public boolean healthy() {
-        return apiState.equals(OK) && storeProblem.isEmpty() && new StoreReport(members).healthy();
+        return apiState.equals(OK)
+                && storeProblem.isEmpty()
+                && new StoreStatusReport(members).healthy();
     }
 
     public String table() {

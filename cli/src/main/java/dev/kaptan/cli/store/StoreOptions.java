@@ -1,7 +1,7 @@
 package dev.kaptan.cli.store;
 
 import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelector;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import java.util.List;
 /** Options that select a store, either by data directory or with etcdctl's flags. */
 public final class StoreOptions {
 
-    @Mixin private ClusterSelector selector = new ClusterSelector();
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Option(
             names = "--endpoints",
@@ -55,7 +55,7 @@ public final class StoreOptions {
 
     public StoreEndpoints endpoints() throws IOException {
         if (!endpoints.isEmpty()) {
-            return EtcdctlEndpoints.of(endpoints, ca, certificate, key);
+            return EtcdctlEndpointParser.of(endpoints, ca, certificate, key);
         }
         var cluster = cluster();
         cluster.requireNotPaused();

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.store;
 
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.config.StoreMember;
 import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterSetting;
@@ -11,7 +11,7 @@ import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.startup.StartupException;
-import dev.kaptan.cli.supervisor.StartupProgress;
+import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.node.StateNode;
 
@@ -35,13 +35,13 @@ public final class StoreStarter {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ClusterOptions options;
-    private final ServiceArguments arguments;
-    private final StoreTopology size;
+    private final ComponentArguments arguments;
+    private final StoreTopology topology;
 
-    public StoreStarter(ClusterOptions options, ServiceArguments arguments) {
+    public StoreStarter(ClusterOptions options, ComponentArguments arguments) {
         this.options = options;
         this.arguments = arguments;
-        this.size = new StoreTopology(options.dataDirectory());
+        this.topology = new StoreTopology(options.dataDirectory());
     }
 
     /** Returns the desired members. */
@@ -57,9 +57,9 @@ public final class StoreStarter {
      *     the members' ports would change
      */
     public boolean needsScaleUp() {
-        int recorded = size.recorded();
+        int recorded = topology.recorded();
         if (recorded == 0) {
-            size.record(options.stateMembers(), options.port());
+            topology.record(options.stateMembers(), options.port());
             return false;
         }
         if (recorded == 1 && options.stateMembers() > 1) {
@@ -86,9 +86,9 @@ public final class StoreStarter {
      * in etcd.
      */
     private void requireSamePorts(int members) {
-        int recorded = size.recordedPort();
+        int recorded = topology.recordedPort();
         if (recorded == 0) {
-            size.record(members, options.port());
+            topology.record(members, options.port());
         } else if (recorded != options.port()) {
             throw new StartupException(
                     "the members of the store in "
@@ -104,7 +104,7 @@ public final class StoreStarter {
 
     public ConfigurableApplicationContext start(StoreMember member) {
         var started = startMember(arguments.state(member, members(), false));
-        NoSpaceAlarm.disarmIfBelowQuota(started.getBean(StateNode.class));
+        NoSpaceAlarmDisarmer.disarmIfBelowQuota(started.getBean(StateNode.class));
         return started;
     }
 
@@ -127,7 +127,7 @@ public final class StoreStarter {
 
     private ConfigurableApplicationContext startMember(String... properties) {
         return StateApplication.start(
-                new StartupProgress(options.dataDirectory())::report, properties);
+                new StartupProgressReporter(options.dataDirectory())::report, properties);
     }
 
     /** Returns the control plane whose store this host's member has yet to join, or null. */
@@ -143,18 +143,18 @@ public final class StoreStarter {
     public void join(ControlPlaneConfig plane, Consumer<ConfigurableApplicationContext> running)
             throws IOException {
         var own = members().getFirst();
-        var join = new StoreMemberJoin(plane, own);
+        var join = new StoreMemberJoiner(plane, own);
         String cluster;
         try (var others =
                 new StoreMembershipClient(ClusterOptions.store(plane.others(), arguments.pki()))) {
-            cluster = join.addMember(others, size.recorded() > 0);
+            cluster = join.addMember(others, topology.recorded() > 0);
         }
         var started = startMember(arguments.state(own, cluster, true));
         running.accept(started);
         var store = started.getBean(StateNode.class).store();
         join.awaitPromotion(
                 store::status, new DataDirectoryLayout(options.dataDirectory())::storeBytes);
-        size.record(1, options.port());
+        topology.record(1, options.port());
         plane.joined(plane.others()).write(options.dataDirectory());
     }
 
@@ -172,18 +172,18 @@ public final class StoreStarter {
         var first = startMember(arguments.state(members.getFirst(), List.of(), false));
         running.accept(first);
         var store = first.getBean(StateNode.class).store();
-        var growth =
+        var storeScaleUp =
                 new StoreScaleUp(
                         store::status,
                         url -> store.membership().add(url, false),
-                        TIMEOUT.plus(size.loadTime()));
-        growth.awaitKnown(members.getFirst());
+                        TIMEOUT.plus(topology.loadTime()));
+        storeScaleUp.awaitKnown(members.getFirst());
         for (int i = 1; i < members.size(); i++) {
             var member = members.get(i);
-            growth.add(member);
+            storeScaleUp.add(member);
             running.accept(startMember(arguments.state(member, members.subList(0, i + 1), true)));
-            growth.awaitVoters(i + 1);
+            storeScaleUp.awaitVoters(i + 1);
         }
-        size.record(members.size(), options.port());
+        topology.record(members.size(), options.port());
     }
 }

@@ -190,7 +190,7 @@ public record SupervisorMain(
         }
         var system =
                 ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
-        return HeapLimit.of(system.getTotalMemorySize(), layout().storeBytes());
+        return HeapLimitCalculator.of(system.getTotalMemorySize(), layout().storeBytes());
     }
 
     private DataDirectoryLayout layout() {

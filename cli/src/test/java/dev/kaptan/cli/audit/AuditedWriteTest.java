@@ -31,7 +31,7 @@ class AuditedWriteTest {
     @ParameterizedTest
     @CsvSource({"deployment/web", "deploy/web", "deployments/web", "Deployment/web"})
     void acceptsKubectlStyleObjectNames(String text) {
-        assertThat(AuditedWrite.of(event("patch", "", 200), AuditTarget.of(text, "shop"), false))
+        assertThat(AuditedWrite.of(event("patch", "", 200), AuditObjectRef.of(text, "shop"), false))
                 .isEqualTo(
                         new AuditedWrite(
                                 "2026-12-23T10:15:30Z",
@@ -43,17 +43,18 @@ class AuditedWriteTest {
     @ParameterizedTest
     @CsvSource({"get, '', 200", "patch, '', 409", "update, status, 200"})
     void ignoresRequestsThatChangedNothing(String verb, String subresource, int code) {
-        var target = AuditTarget.of("deployment/web", "shop");
+        var target = AuditObjectRef.of("deployment/web", "shop");
         assertThat(AuditedWrite.of(event(verb, subresource, code), target, false)).isNull();
     }
 
     @Test
     void ignoresOtherObjects() {
         var event = event("delete", "", 200);
-        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "default"), false))
+        assertThat(AuditedWrite.of(event, AuditObjectRef.of("deployment/web", "default"), false))
                 .isNull();
-        assertThat(AuditedWrite.of(event, AuditTarget.of("service/web", "shop"), false)).isNull();
-        assertThatThrownBy(() -> AuditTarget.of("web", "shop"))
+        assertThat(AuditedWrite.of(event, AuditObjectRef.of("service/web", "shop"), false))
+                .isNull();
+        assertThatThrownBy(() -> AuditObjectRef.of("web", "shop"))
                 .hasMessageContaining("deployment/web");
     }
 
@@ -74,7 +75,7 @@ class AuditedWriteTest {
     void showsTheFieldsSetByEveryPatchType(String patch, String what) {
         var event = event("patch", "", 200);
         event.set("requestObject", Json.parse(patch.replace('\'', '"')));
-        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "shop"), false))
+        assertThat(AuditedWrite.of(event, AuditObjectRef.of("deployment/web", "shop"), false))
                 .extracting(AuditedWrite::summary)
                 .isEqualTo(what);
     }
@@ -83,7 +84,7 @@ class AuditedWriteTest {
     void ignoresDryRuns() {
         var event = event("patch", "", 200);
         event.put("requestURI", "/apis/apps/v1/namespaces/shop/deployments/web?dryRun=All&force=1");
-        assertThat(AuditedWrite.of(event, AuditTarget.of("deployment/web", "shop"), false))
+        assertThat(AuditedWrite.of(event, AuditObjectRef.of("deployment/web", "shop"), false))
                 .isNull();
     }
 
@@ -99,6 +100,6 @@ class AuditedWriteTest {
         var event = event("create", "", 201);
         var about = event.putObject("objectRef");
         about.put("resource", resource).put("namespace", namespace).put("name", "ada");
-        assertThat(AuditedWrite.of(event, AuditTarget.of(text, "shop"), false)).isNotNull();
+        assertThat(AuditedWrite.of(event, AuditObjectRef.of(text, "shop"), false)).isNotNull();
     }
 }

@@ -369,7 +369,8 @@ class SecurityReportTest {
                                 }
                             });
             boolean takes =
-                    TlsProbe.acceptsOutdatedTls((InetSocketAddress) server.getLocalSocketAddress());
+                    OutdatedTlsProbe.acceptsOutdatedTls(
+                            (InetSocketAddress) server.getLocalSocketAddress());
             server.close();
             answering.join();
             return takes;

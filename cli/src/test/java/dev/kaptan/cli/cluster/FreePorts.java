@@ -1,7 +1,7 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ListenPorts;
+import dev.kaptan.cli.config.ListenPortChecker;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.engine.NodeEngine;
 
@@ -29,7 +29,7 @@ public record FreePorts(int api, int state) {
                         new NodeEngine.Docker("unused"),
                         ServiceNetwork.DEFAULT,
                         null);
-        var spare = ListenPorts.withRandomFreePorts(options, ThreadLocalRandom.current());
+        var spare = ListenPortChecker.withRandomFreePorts(options, ThreadLocalRandom.current());
         return new FreePorts(spare.port(), spare.statePort());
     }
 }

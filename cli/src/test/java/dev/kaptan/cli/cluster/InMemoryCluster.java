@@ -1,14 +1,14 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.agent.boot.AgentConfiguration;
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class InMemoryCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private final ServiceArguments arguments;
+    private final ComponentArguments arguments;
     private final InMemoryContainerRuntime runtime;
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
     private final KubernetesClient client;
@@ -65,7 +65,7 @@ public final class InMemoryCluster implements AutoCloseable {
 
     /** Starts the controllers and a scheduler once the API server responds. */
     interface ControllersAndScheduler {
-        List<AutoCloseable> start(ServiceArguments arguments) throws Exception;
+        List<AutoCloseable> start(ComponentArguments arguments) throws Exception;
     }
 
     /** Starts a cluster whose API server has objects before the other services start. */
@@ -75,7 +75,7 @@ public final class InMemoryCluster implements AutoCloseable {
     }
 
     /** Starts Kaptan's controllers and scheduler. */
-    static List<AutoCloseable> startControllersAndScheduler(ServiceArguments arguments) {
+    static List<AutoCloseable> startControllersAndScheduler(ComponentArguments arguments) {
         return List.of(
                 ControllerApplication.start(arguments.controllers()),
                 SchedulerApplication.start(arguments.scheduler()));
@@ -97,7 +97,7 @@ public final class InMemoryCluster implements AutoCloseable {
 
     /** Starts an API server on the cluster's store. */
     interface ApiServerStarter {
-        AutoCloseable start(ServiceArguments arguments) throws Exception;
+        AutoCloseable start(ComponentArguments arguments) throws Exception;
     }
 
     InMemoryCluster(
@@ -128,11 +128,11 @@ public final class InMemoryCluster implements AutoCloseable {
                         List.of(
                                 new CertificateSubjects.Node(
                                         "node-1", List.of(ClusterOptions.LOOPBACK)))));
-        arguments = new ServiceArguments(options, pki);
+        arguments = new ComponentArguments(options, pki);
         runtime = new InMemoryContainerRuntime(Clock.systemUTC(), script);
         running.push(StandaloneCluster.startStore(options, pki));
         running.push(apiServer.start(arguments));
-        client = ApiClients.client(pki.kubeconfig("kubeconfig"));
+        client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"));
         await("an API server", this::isApiReady, ready -> ready);
         seeder.seed(server(), kubeconfig());
         controllersAndScheduler.start(arguments).forEach(running::push);
@@ -161,7 +161,8 @@ public final class InMemoryCluster implements AutoCloseable {
 
     /** Starts the agent without the service proxy, which would write host-wide rules. */
     private ConfigurableApplicationContext startAgent() {
-        var application = ServiceDefaults.application(AgentConfiguration.class, "agent", 0);
+        var application =
+                SpringApplicationFactory.application(AgentConfiguration.class, "agent", 0);
         application.addInitializers(context ->
                 ((GenericApplicationContext) context)
                         .registerBean(

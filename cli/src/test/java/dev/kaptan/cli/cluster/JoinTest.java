@@ -3,7 +3,7 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.join.BootstrapResources;
+import dev.kaptan.cli.join.BootstrapResourceCreator;
 import dev.kaptan.cli.join.CaCertHash;
 import dev.kaptan.cli.join.JoinException;
 import dev.kaptan.cli.join.NodeJoiner;
@@ -39,7 +39,7 @@ class JoinTest {
 
     @TempDir static Path directory;
     private static InMemoryCluster cluster;
-    private static BootstrapResources objects;
+    private static BootstrapResourceCreator objects;
     private static String ca;
 
     @BeforeAll
@@ -47,7 +47,7 @@ class JoinTest {
         cluster =
                 new InMemoryCluster(directory.resolve("cluster"), ContainerScript.runningForever());
         ca = Files.readString(directory.resolve("cluster/pki/ca.crt"));
-        objects = new BootstrapResources(cluster.client());
+        objects = new BootstrapResourceCreator(cluster.client());
         objects.enableJoin(cluster.server().toString(), ca, "10.244.0.0/16", "10.96.0.0/16");
     }
 

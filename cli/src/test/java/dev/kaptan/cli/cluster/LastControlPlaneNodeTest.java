@@ -64,7 +64,7 @@ class LastControlPlaneNodeTest {
         ALONE.expectingOthers(free).write(directory);
         new ConfigFile(directory)
                 .write(ClusterConfig.DEFAULTS.with(ClusterSetting.STATE_PORT, free));
-        var departure = new ControlPlaneDeparture(directory, Duration.ZERO);
+        var departure = new LocalStoreMemberRemover(directory, Duration.ZERO);
         assertThatThrownBy(departure::leave).hasMessageContaining("reset --force");
         ALONE.write(directory);
         assertThatCode(departure::leave).doesNotThrowAnyException();
@@ -85,6 +85,6 @@ class LastControlPlaneNodeTest {
         assertThat(run(new RestoreCommand(), backup.toString(), "--alone", "--cluster-token=new"))
                 .isZero();
         assertThat(directory.resolve("state")).isNotEmptyDirectory();
-        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(ALONE.alone("new"));
+        assertThat(ControlPlaneConfig.read(directory)).isEqualTo(ALONE.asSingleMember("new"));
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.api.ApiClients;
-import dev.kaptan.cli.command.RunCommand;
+import dev.kaptan.cli.api.ApiClientFactory;
+import dev.kaptan.cli.command.RunClusterCommand;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.control.ControlSocket;
@@ -59,7 +59,7 @@ public final class LocalCluster implements AutoCloseable {
                         () -> {
                             try {
                                 process.run((pki, readiness) -> {
-                                    RunCommand.announce(
+                                    RunClusterCommand.announce(
                                             options,
                                             options.store(pki),
                                             new SupervisorClient.Ready("ready", false));
@@ -71,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
                         },
                         task -> Thread.ofPlatform().name("local-cluster").start(task));
         ready.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        client = ApiClients.client(options.dataDirectory().resolve("kubeconfig"));
+        client = ApiClientFactory.client(options.dataDirectory().resolve("kubeconfig"));
         InMemoryCluster.await("ready nodes", this::readyNodes, count -> count == options.nodes());
     }
 

@@ -41,14 +41,14 @@ class ManifestDirectoryTest {
         cluster.close();
     }
 
-    private ManifestsOption choice() {
-        return new ManifestsOption(cluster.options().dataDirectory());
+    private ManifestsOptionHandler choice() {
+        return new ManifestsOptionHandler(cluster.options().dataDirectory());
     }
 
-    private ManifestReconciler keeper(Path desired) throws Exception {
-        var keeper = Objects.requireNonNull(choice().keeper(desired));
-        keeper.start();
-        return keeper;
+    private ManifestReconciler startReconciler(Path desired) throws Exception {
+        var reconciler = Objects.requireNonNull(choice().createReconciler(desired));
+        reconciler.start();
+        return reconciler;
     }
 
     private void write(String file, String text) throws IOException {
@@ -84,7 +84,7 @@ class ManifestDirectoryTest {
     void filesAreAppliedUpdatedAndPrunedAcrossRestarts() throws Exception {
         write("a.yaml", map("team", "one", "1") + map("team", "two", "1"));
         write("b.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: team}}");
-        try (var keeper = keeper(folder)) {
+        try (var reconciler = startReconciler(folder)) {
             assertThat(choice().lastReport()).containsExactly("3 objects from " + folder);
             assertThat(value("team", "two")).isEqualTo("1");
 
@@ -94,18 +94,18 @@ class ManifestDirectoryTest {
         }
         Files.delete(folder.resolve("a.yaml"));
         write("c.yaml", map("team", "three", "1"));
-        try (var keeper = keeper(folder)) {
+        try (var reconciler = startReconciler(folder)) {
             assertThat(value("team", "one")).isNull();
             assertThat(value("team", "three")).isEqualTo("1");
         }
-        assertThat(choice().keeper(null)).isNull();
+        assertThat(choice().createReconciler(null)).isNull();
         assertThat(value("team", "three")).isEqualTo("1");
     }
 
     @Test
     void errorsAreReportedByFileAndLineAndBlockNothingElse() throws Exception {
         write("a.yaml", map("default", "kept", "1"));
-        try (var first = keeper(folder)) {
+        try (var first = startReconciler(folder)) {
             assertThat(value("default", "kept")).isEqualTo("1");
         }
         write("a.yaml", map("default", "kept", "2") + "metadata: [\n");
@@ -131,7 +131,7 @@ class ManifestDirectoryTest {
                 {apiVersion: v1, kind: "Line\\nBreak", metadata: {name: x}}
                 """);
         write("c.yaml", map("default", "after", "1"));
-        try (var keeper = keeper(folder)) {
+        try (var reconciler = startReconciler(folder)) {
             assertThat(value("default", "after")).isEqualTo("1");
             assertThat(value("default", "kept")).as("of a file that cannot be read").isEqualTo("1");
             assertThat(choice().lastReport())
@@ -157,7 +157,7 @@ class ManifestDirectoryTest {
     void aDuplicateObjectIsReportedAndTheFirstFileWinsUntilDeleted() throws Exception {
         write("a.yaml", map("default", "shared", "a"));
         write("b.yaml", map("default", "shared", "b") + map("default", "own", "b"));
-        try (var keeper = keeper(folder)) {
+        try (var reconciler = startReconciler(folder)) {
             assertThat(choice().lastReport())
                     .containsExactly(
                             "2 objects from " + folder,
@@ -209,7 +209,7 @@ class ManifestDirectoryTest {
                 ---
                 {apiVersion: v1, kind: Namespace, metadata: {name: taken-over}}
                 """);
-        try (var keeper = keeper(folder)) {
+        try (var reconciler = startReconciler(folder)) {
             assertThat(choice().lastReport()).containsExactly("5 objects from " + folder);
             assertThat(client().rbac().clusterRoles().withName("rower").get()).isNotNull();
             replaceWithUnmanagedNamespace("taken-over");
@@ -262,7 +262,7 @@ class ManifestDirectoryTest {
     void aMissingDirectoryPrunesNothing() throws Exception {
         var place = Files.createDirectory(folder.resolve("mounted"));
         Files.writeString(place.resolve("a.yaml"), map("default", "mounted", "1"));
-        try (var keeper = keeper(place)) {
+        try (var reconciler = startReconciler(place)) {
             assertThat(value("default", "mounted")).isEqualTo("1");
 
             var manifest = Files.readString(place.resolve("a.yaml"));
@@ -280,11 +280,11 @@ class ManifestDirectoryTest {
         }
         Files.delete(place.resolve("a.yaml"));
         Files.delete(place);
-        try (var keeper = keeper(place)) {
+        try (var reconciler = startReconciler(place)) {
             assertThat(reported().getFirst()).contains("its objects are left unchanged");
             assertThat(value("default", "mounted")).isEqualTo("1");
         }
-        assertThatThrownBy(() -> ManifestsOption.requireDirectory(place.toString()))
+        assertThatThrownBy(() -> ManifestsOptionHandler.requireDirectory(place.toString()))
                 .hasMessageContaining("--manifests must be a directory");
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.Config;
@@ -149,8 +149,9 @@ class MetricsTest {
         var place =
                 switch (server) {
                     case "apiserver" -> cluster.options().server() + "/metrics";
-                    case "controllers" -> component(ServiceArguments.CONTROLLERS_PORT) + "/metrics";
-                    case "scheduler" -> component(ServiceArguments.SCHEDULER_PORT) + "/metrics";
+                    case "controllers" ->
+                            component(ComponentArguments.CONTROLLERS_PORT) + "/metrics";
+                    case "scheduler" -> component(ComponentArguments.SCHEDULER_PORT) + "/metrics";
                     case "kubelet" -> agent() + "/metrics";
                     default -> agent() + "/metrics/cadvisor";
                 };
@@ -173,14 +174,16 @@ class MetricsTest {
                 "apiserver_current_inflight_requests{request_kind=",
                 "etcd_request_duration_seconds_bucket{");
         awaitSeries(
-                component(ServiceArguments.CONTROLLERS_PORT),
+                component(ComponentArguments.CONTROLLERS_PORT),
                 "/metrics",
                 "process_open_fds",
                 "process_start_time_seconds",
                 "rest_client_requests_total{code=",
                 "workqueue_depth{name=");
         awaitSeries(
-                component(ServiceArguments.SCHEDULER_PORT), "/metrics", "scheduler_pending_pods{");
+                component(ComponentArguments.SCHEDULER_PORT),
+                "/metrics",
+                "scheduler_pending_pods{");
         awaitSeries(
                 agent(),
                 "/metrics",

@@ -3,11 +3,11 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.api.ApiClients;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.command.BackupCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.pki.CertificateSubjects;
@@ -81,7 +81,7 @@ class SecretEncryptionTest {
                         List.of(ClusterOptions.LOOPBACK),
                         ServiceNetwork.DEFAULT.apiIp(),
                         List.of()));
-        var arguments = new ServiceArguments(options, pki);
+        var arguments = new ComponentArguments(options, pki);
         var settings =
                 Stream.concat(
                         Stream.of("--kaptan.state.snapshot-every=1MB"),
@@ -92,7 +92,7 @@ class SecretEncryptionTest {
         RUNNING.push(state);
         store = state.getBean(StateNode.class);
         RUNNING.push(GatewayApplication.start(arguments.gateway()));
-        client = ApiClients.client(pki.kubeconfig("kubeconfig"));
+        client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"));
         RUNNING.push(client);
         InMemoryCluster.await("the API", SecretEncryptionTest::isApiReady, yes -> yes);
         Files.createDirectories(directory.resolve("run"));

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +40,7 @@ class UpstreamControllersTest {
         run = new InMemoryConformanceRun(cluster, testNames());
     }
 
-    private static List<AutoCloseable> startControllersAndScheduler(ServiceArguments arguments)
+    private static List<AutoCloseable> startControllersAndScheduler(ComponentArguments arguments)
             throws Exception {
         var pki = arguments.pki();
         var ports = FreePorts.find(1);

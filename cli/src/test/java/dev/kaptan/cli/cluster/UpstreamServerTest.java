@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +39,7 @@ class UpstreamServerTest {
         run = new InMemoryConformanceRun(cluster, testNames());
     }
 
-    private static AutoCloseable server(ServiceArguments arguments) throws Exception {
+    private static AutoCloseable server(ComponentArguments arguments) throws Exception {
         var options = arguments.options();
         var pki = arguments.pki();
         return UpstreamProcess.start(

@@ -3,8 +3,8 @@ package dev.kaptan.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.cluster.ControlPlaneExpansion;
-import dev.kaptan.cli.command.RunCommand;
+import dev.kaptan.cli.cluster.ControlPlaneExpansionCheck;
+import dev.kaptan.cli.command.RunClusterCommand;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.join.ControlPlaneJoinData;
@@ -80,7 +80,7 @@ class ControlPlaneOptionsTest {
                 new ControlPlaneJoinData(SECOND, new ControlPlaneKeys(Map.of()), "10.96.0.0/16");
         assertThatThrownBy(() -> joinData.save(directory)).isInstanceOf(IOException.class);
         assertThat(directory.resolve("pki/ca.key")).exists();
-        var run = new RunCommand();
+        var run = new RunClusterCommand();
         new CommandLine(run).parseArgs("--data-dir", directory.toString());
         assertThatThrownBy(run::call).hasMessageContaining("interrupted");
 
@@ -93,7 +93,8 @@ class ControlPlaneOptionsTest {
     @Test
     void theStoreMemberIsReachableFromOtherNodes() {
         var options = options(1, null, "192.0.2.2").with(SECOND);
-        var arguments = new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC()));
+        var arguments =
+                new ComponentArguments(options, new ClusterPki(directory, Clock.systemUTC()));
         var member = options.storeMembers().getFirst();
         assertThat(arguments.state(member, "", false))
                 .contains(
@@ -110,12 +111,12 @@ class ControlPlaneOptionsTest {
 
     @Test
     void explainsWhyAControlPlaneCannotBeExpanded() {
-        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, null, null)))
+        assertThatThrownBy(() -> ControlPlaneExpansionCheck.of(options(1, null, null)))
                 .hasMessageContaining("--apiserver-advertise-address");
-        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(3, null, "192.0.2.1")))
+        assertThatThrownBy(() -> ControlPlaneExpansionCheck.of(options(3, null, "192.0.2.1")))
                 .hasMessageContaining("without --state-members");
         var etcd = new StoreEndpoints(List.of(URI.create("http://192.0.2.9:2379")), null);
-        assertThatThrownBy(() -> ControlPlaneExpansion.of(options(1, etcd, "192.0.2.1")))
+        assertThatThrownBy(() -> ControlPlaneExpansionCheck.of(options(1, etcd, "192.0.2.1")))
                 .hasMessageContaining("an external etcd");
         assertThatThrownBy(() -> options(3, null, "192.0.2.2").with(SECOND))
                 .hasMessageContaining("omit --state-members");
@@ -123,7 +124,7 @@ class ControlPlaneOptionsTest {
 
     @Test
     void aSingleNodeControlPlaneCanBeExpanded() throws IOException {
-        assertThat(ControlPlaneExpansion.of(options(1, null, "192.0.2.1")))
+        assertThat(ControlPlaneExpansionCheck.of(options(1, null, "192.0.2.1")))
                 .isEqualTo(
                         new ControlPlaneConfig(
                                 "192.0.2.1",

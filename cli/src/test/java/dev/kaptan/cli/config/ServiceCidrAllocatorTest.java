@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.cli.control.ControlServer;
 import dev.kaptan.cli.control.ControlSocket;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.runtime.host.CidrClaims;
 
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class ServiceCidrAllocatorTest {
     @Test
     void aRestoredClusterHasTheNetworkOfItsBackup() throws Exception {
         var before = of("a").choose(null);
-        var backup = ServiceNetwork.from(Ipv4.parse("10.120.0.0"));
+        var backup = ServiceNetwork.from(Ipv4Address.parse("10.120.0.0"));
         assertThat(of("a").release()).isEqualTo(before.ranges());
         assertThat(of("a").reserve(backup)).isTrue();
         assertThat(of("a").choose(null)).isEqualTo(backup);

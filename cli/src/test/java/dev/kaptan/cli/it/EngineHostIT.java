@@ -3,8 +3,8 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.host.EngineHostAccess;
-import dev.kaptan.network.proxy.LocalHostAccess;
+import dev.kaptan.agent.host.HelperContainerHostAccess;
+import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 
@@ -31,9 +31,9 @@ class EngineHostIT {
         var settings =
                 DockerSettings.of(
                         "engine-host-it", "unix:///var/run/docker.sock", "kaptan", "10.244.0.0/16");
-        var local = new LocalHostAccess();
+        var local = new DirectPrivilegedHostAccess();
         try (var runtime = DockerRuntime.of(settings)) {
-            try (var host = new EngineHostAccess(runtime, TABLE, scratch, null)) {
+            try (var host = new HelperContainerHostAccess(runtime, TABLE, scratch, null)) {
                 host.runNft("add table ip " + TABLE + "\n");
                 assertThat(local.run(List.of("nft", "list", "table", "ip", TABLE))).isTrue();
                 assertThat(host.run(List.of("iptables", "-S"))).isTrue();

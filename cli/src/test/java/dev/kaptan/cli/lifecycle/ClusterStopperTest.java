@@ -2,8 +2,8 @@ package dev.kaptan.cli.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.install.ClusterJvm;
 import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.platform.BootService;
 
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +60,7 @@ class ClusterStopperTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ClusterJvm.MAIN_CLASS, "dev.kaptan." + "standalone.Main"})
+    @ValueSource(strings = {JvmCommandLineBuilder.MAIN_CLASS, "dev.kaptan." + "standalone.Main"})
     void stopsAClusterOfThisOrAnEarlierBuildThatHasNoSupervisor(String mainClass) throws Exception {
         start("", mainClass, cluster().directory().resolve("."));
         assertThat(cluster().state().phase()).isEqualTo(ClusterState.Phase.RUNNING);
@@ -70,15 +70,15 @@ class ClusterStopperTest {
 
     @Test
     void leavesAloneAProcessThatReusedThePid() throws Exception {
-        start("", ClusterJvm.MAIN_CLASS, directory.resolve("my data 2"));
+        start("", JvmCommandLineBuilder.MAIN_CLASS, directory.resolve("my data 2"));
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isFalse();
         assertThat(process.isAlive()).isTrue();
     }
 
     @Test
     void resumesAPausedClusterToStopIt() throws Exception {
-        start("", ClusterJvm.MAIN_CLASS, cluster().directory());
-        assertThat(new ClusterPause(cluster()).pause()).isTrue();
+        start("", JvmCommandLineBuilder.MAIN_CLASS, cluster().directory());
+        assertThat(new ClusterPauser(cluster()).pause()).isTrue();
         assertThat(cluster().state().phase()).isEqualTo(ClusterState.Phase.PAUSED);
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isTrue();
         assertThat(process.waitFor()).isEqualTo(143);
@@ -88,7 +88,7 @@ class ClusterStopperTest {
     /** The service manager would otherwise take the kill for a failure and restart the cluster. */
     @Test
     void notifiesTheBootServiceBeforeItKillsAHungCluster() throws Exception {
-        start(IGNORES_TERM, ClusterJvm.MAIN_CLASS, cluster().directory());
+        start(IGNORES_TERM, JvmCommandLineBuilder.MAIN_CLASS, cluster().directory());
         var service =
                 new BootService() {
                     @Override

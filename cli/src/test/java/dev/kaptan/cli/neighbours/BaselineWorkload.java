@@ -3,8 +3,8 @@ package dev.kaptan.cli.neighbours;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -115,7 +115,7 @@ final class BaselineWorkload implements AutoCloseable {
     BaselineWorkload(MultiTenantCluster tenantCluster) {
         timeout = tenantCluster.podTimeout();
         client =
-                ApiConnection.open(
+                KubernetesClientFactory.open(
                         new Credentials.Kubeconfig(tenantCluster.kubeconfig()), "ordinary");
     }
 

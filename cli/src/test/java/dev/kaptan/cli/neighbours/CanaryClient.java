@@ -2,8 +2,8 @@ package dev.kaptan.cli.neighbours;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -40,7 +40,7 @@ final class CanaryClient implements AutoCloseable {
         this.tenantCluster = tenantCluster;
         client =
                 withLongConnectTimeout(
-                        ApiConnection.open(
+                        KubernetesClientFactory.open(
                                 new Credentials.Kubeconfig(tenantCluster.kubeconfig()), NAMESPACE));
         client.namespaces()
                 .resource(

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.neighbours;
 
-import dev.kaptan.network.proxy.HostAccess;
-import dev.kaptan.network.proxy.LocalHostAccess;
+import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * Applies rules in an empty network namespace, so that the kernel validates them. If no namespace
  * can be created, every rule is accepted.
  */
-final class NetnsHostAccess implements HostAccess, AutoCloseable {
+final class NetnsHostAccess implements PrivilegedHostAccess, AutoCloseable {
 
-    private final LocalHostAccess commands = new LocalHostAccess();
+    private final DirectPrivilegedHostAccess commands = new DirectPrivilegedHostAccess();
     private final String name = "kaptan-odd-" + ProcessHandle.current().pid();
     private final boolean real =
             commands.run(List.of("nft", "--version"))

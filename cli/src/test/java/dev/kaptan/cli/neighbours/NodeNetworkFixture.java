@@ -2,13 +2,13 @@ package dev.kaptan.cli.neighbours;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.network.dns.NodeDns;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.dns.NodeDnsServer;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
@@ -39,7 +39,7 @@ final class NodeNetworkFixture implements AutoCloseable {
     private final SharedInformers informers;
     private final ControllerFactory controllers;
     private final EventRecorder events;
-    private final NodeDns dns;
+    private final NodeDnsServer dns;
     private final ServiceProxy proxy;
     private final IngressProxy ingresses;
     private final NetnsHostAccess host = new NetnsHostAccess();
@@ -50,11 +50,11 @@ final class NodeNetworkFixture implements AutoCloseable {
     NodeNetworkFixture(Path kubeconfig) throws IOException, InterruptedException {
         var clock = Clock.systemUTC();
         var meters = new SimpleMeterRegistry();
-        client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "network");
+        client = KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "network");
         informers = new SharedInformers(client, SkippedObjectListener.toLog());
         controllers = new ControllerFactory(meters, clock, "network");
         events = new EventRecorder(EventSink.over(client), "network", "node-1", clock, meters);
-        dns = NodeDns.start(informers, "cluster.local", Path.of("/dev/null"));
+        dns = NodeDnsServer.start(informers, "cluster.local", Path.of("/dev/null"));
         var settings =
                 new ProxySettings(
                         TABLE,
@@ -76,7 +76,7 @@ final class NodeNetworkFixture implements AutoCloseable {
                         controllers,
                         policies,
                         () -> "",
-                        new WarningEvents(events::warning, clock));
+                        new WarningEventReporter(events::warning, clock));
         proxy.start();
         ingresses =
                 new IngressProxy(

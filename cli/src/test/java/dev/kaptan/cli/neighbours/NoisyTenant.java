@@ -3,8 +3,8 @@ package dev.kaptan.cli.neighbours;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
@@ -67,7 +67,7 @@ final class NoisyTenant implements AutoCloseable {
     NoisyTenant(URI server, Path kubeconfig) throws IOException, GeneralSecurityException {
         this.server = server;
         var credentials = new Credentials.Kubeconfig(kubeconfig);
-        try (var administrator = ApiConnection.open(credentials, NAME)) {
+        try (var administrator = KubernetesClientFactory.open(credentials, NAME)) {
             administrator.load(new ByteArrayInputStream(ACCOUNT.getBytes(UTF_8))).create();
             token =
                     administrator

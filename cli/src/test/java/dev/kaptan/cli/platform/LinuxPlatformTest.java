@@ -27,7 +27,7 @@ class LinuxPlatformTest {
         write("sys/fs/inotify/max_user_instances", "128\n");
         write("sys/net/ipv4/ip_forward", "0\n");
         write("meminfo", "MemTotal: 9000000 kB\nMemAvailable:   512000 kB\n");
-        var diagnosis = new Diagnosis(lines::add);
+        var diagnosis = new DoctorReportPrinter(lines::add);
         new LinuxPlatform(proc).checkHost(diagnosis, false, true, proc);
         assertThat(diagnosis.isHealthy()).isFalse();
         assertThat(String.join("\n", lines))
@@ -39,7 +39,7 @@ class LinuxPlatformTest {
 
     @Test
     void acceptsSettingsThatTheKernelDoesNotExpose() throws Exception {
-        new LinuxPlatform(proc).checkHost(new Diagnosis(lines::add), true, false, proc);
+        new LinuxPlatform(proc).checkHost(new DoctorReportPrinter(lines::add), true, false, proc);
         assertThat(lines).contains("ok    inotify limits");
     }
 }

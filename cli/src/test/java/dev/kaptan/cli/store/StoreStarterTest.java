@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceArguments;
+import dev.kaptan.cli.config.ComponentArguments;
 import dev.kaptan.cli.config.ServiceNetwork;
 import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
@@ -40,7 +40,7 @@ class StoreStarterTest {
                         null);
         return new StoreStarter(
                 options,
-                new ServiceArguments(options, new ClusterPki(directory, Clock.systemUTC())));
+                new ComponentArguments(options, new ClusterPki(directory, Clock.systemUTC())));
     }
 
     private void createExistingStore() throws IOException {

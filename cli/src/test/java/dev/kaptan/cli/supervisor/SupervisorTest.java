@@ -165,7 +165,8 @@ class SupervisorTest {
     @ParameterizedTest
     @CsvSource({"1024,0,512", "24576,0,6144", "262144,0,8192", "2048,400,1320"})
     void derivesTheHeapLimitFromTheHostAndTheStore(long memoryMib, long storeMib, long heapMib) {
-        assertThat(HeapLimit.of(memoryMib << 20, storeMib << 20)).isEqualTo(heapMib << 20);
+        assertThat(HeapLimitCalculator.of(memoryMib << 20, storeMib << 20))
+                .isEqualTo(heapMib << 20);
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class ClusterRoleAggregationController implements ControlLoop {
 
     private ReconcileResult sync(String name) {
         var role = roles.store().get(null, name);
-        var rules = role == null ? null : AggregatedRules.of(role, roles.store().list());
+        var rules = role == null ? null : AggregatedRulesCalculator.of(role, roles.store().list());
         if (role != null && rules != null) {
             var patch = Serialization.asJson(Map.of("rules", rules));
             context.client().resource(role).patch(MERGE, patch);

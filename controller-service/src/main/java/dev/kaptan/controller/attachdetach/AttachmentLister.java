@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
@@ -147,7 +147,7 @@ final class AttachmentLister {
 
     /** Upstream's {@code IsPodTerminated}. */
     private static boolean isPodTerminated(Pod pod) {
-        return PodState.isFinished(pod)
+        return PodStatusQueries.isFinished(pod)
                 || OwnerReferences.isTerminating(pod)
                         && (pod.getStatus() == null
                                 || pod.getStatus().getContainerStatuses().stream()

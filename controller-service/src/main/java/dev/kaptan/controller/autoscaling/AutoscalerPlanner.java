@@ -27,7 +27,7 @@ final class AutoscalerPlanner {
 
     private final HorizontalPodAutoscalerSpec spec;
     private final ScaleTarget target;
-    private final SyncTime now;
+    private final WallAndMonotonicTime now;
 
     /** The conditions by type, in the order in which they are first set, as upstream. */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ final class AutoscalerPlanner {
             HorizontalPodAutoscalerSpec spec,
             ScaleTarget target,
             ScalingHistory history,
-            SyncTime now) {
+            WallAndMonotonicTime now) {
         this.spec = spec;
         this.target = target;
         this.history = history;
@@ -55,7 +55,7 @@ final class AutoscalerPlanner {
             ScaleTarget target,
             MetricsClient source,
             @Nullable ScalingHistory history,
-            SyncTime now) {
+            WallAndMonotonicTime now) {
         var known =
                 history == null
                         ? ScalingHistory.initial(target.replicas(), now.monotonic())

@@ -37,7 +37,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     private final MetricsClient metrics;
     private final Store<HorizontalPodAutoscaler> autoscalers;
     private final Store<Pod> pods;
-    private final AmbiguousSelectors overlaps;
+    private final AutoscalerOverlapDetector overlaps;
     private final Controller<ObjectKey> controller;
 
     /** Keyed by UID, so that a recreated autoscaler starts with an empty history. */
@@ -60,7 +60,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         .controller("horizontal_pod_autoscaler", WORKERS, this::reconcile);
         pods = context.informers().of(Pod.class).store();
         autoscalers = context.informers().of(HorizontalPodAutoscaler.class).store();
-        overlaps = new AmbiguousSelectors(autoscalers);
+        overlaps = new AutoscalerOverlapDetector(autoscalers);
         context.informers().of(HorizontalPodAutoscaler.class).handle(new SpecChangeHandler());
     }
 
@@ -183,7 +183,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         target,
                         metrics,
                         histories.get(uid),
-                        new SyncTime(now, context.controllers().monotonicClock().instant()));
+                        new WallAndMonotonicTime(
+                                now, context.controllers().monotonicClock().instant()));
         decision.failures()
                 .forEach(each ->
                         context.events().warning(autoscaler, each.reason(), each.message()));

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.autoscaling;
 
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -40,7 +40,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
             throws MetricException {
         var left = new HashMap<>(metrics);
         var groups = groups(left, resource.equals("cpu"));
-        var requests = PodRequests.of(target.pods(), resource, container);
+        var requests = PodRequestsCalculator.of(target.pods(), resource, container);
         return withMissingPods(
                 left,
                 groups,
@@ -83,9 +83,10 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
         return new Usage((double) average / desired, average, 0);
     }
 
-    private PodGroups groups(Map<String, PodMetric> metrics, boolean isCpu) throws MetricException {
+    private PodsByMetricState groups(Map<String, PodMetric> metrics, boolean isCpu)
+            throws MetricException {
         requirePods();
-        var groups = PodGroups.of(target.pods(), metrics, isCpu, now);
+        var groups = PodsByMetricState.of(target.pods(), metrics, isCpu, now);
         groups.removeExcluded(metrics);
         if (metrics.isEmpty()) {
             throw new MetricException(
@@ -106,7 +107,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
      */
     private ReplicaRecommendation withMissingPods(
             Map<String, PodMetric> metrics,
-            PodGroups groups,
+            PodsByMetricState groups,
             UsageFunction usageFunction,
             ToLongFunction<String> fallbackUsage)
             throws MetricException {
@@ -131,10 +132,10 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
             return unchanged(first);
         }
         int replicas = ceil(ratio * metrics.size());
-        boolean turned =
+        boolean directionChanged =
                 ratio < 1 && replicas > target.replicas()
                         || ratio > 1 && replicas < target.replicas();
-        return turned ? unchanged(first) : of(replicas, first);
+        return directionChanged ? unchanged(first) : of(replicas, first);
     }
 
     private static void assume(
@@ -168,7 +169,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
     }
 
     private static boolean isReady(Pod pod) {
-        return PodState.isReady(pod) && PodState.phase(pod).equals("Running");
+        return PodStatusQueries.isReady(pod) && PodStatusQueries.phase(pod).equals("Running");
     }
 
     /** Computes replicas for an AverageValue target of an object or external metric. */

@@ -4,9 +4,9 @@ import dev.kaptan.client.connect.InvalidNameException;
 import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
-import dev.kaptan.controller.autoscaling.MetricDocuments.PodList;
-import dev.kaptan.controller.autoscaling.MetricDocuments.PodUsage;
-import dev.kaptan.controller.autoscaling.MetricDocuments.ValueList;
+import dev.kaptan.controller.autoscaling.MetricsApiResponses.PodList;
+import dev.kaptan.controller.autoscaling.MetricsApiResponses.PodUsage;
+import dev.kaptan.controller.autoscaling.MetricsApiResponses.ValueList;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.helpers.time.GoDuration;
 
@@ -165,7 +165,7 @@ final class RestMetricsClient implements MetricsClient {
     }
 
     /** Reads custom metrics from the newest API version that is served. */
-    private List<MetricDocuments.Value> custom(String path) throws MetricException {
+    private List<MetricsApiResponses.Value> custom(String path) throws MetricException {
         MetricException newest = null;
         for (var base : CUSTOM) {
             try {
@@ -195,7 +195,7 @@ final class RestMetricsClient implements MetricsClient {
                 .toList();
     }
 
-    private List<MetricDocuments.Value> values(String path, String api) throws MetricException {
+    private List<MetricsApiResponses.Value> values(String path, String api) throws MetricException {
         var items = read(path, ValueList.class, api).items();
         if (items == null || items.isEmpty()) {
             throw new MetricException("no metrics returned from " + api + " metrics API");

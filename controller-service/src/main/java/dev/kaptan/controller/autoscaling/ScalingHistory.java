@@ -45,9 +45,9 @@ record ScalingHistory(
     }
 
     private static List<TimestampedReplicas> with(
-            List<TimestampedReplicas> moments, int replicas, Instant now) {
+            List<TimestampedReplicas> samples, int replicas, Instant now) {
         var kept = new ArrayList<TimestampedReplicas>();
-        moments.stream()
+        samples.stream()
                 .filter(each -> !each.at().isBefore(now.minus(RETENTION)))
                 .forEach(kept::add);
         kept.add(new TimestampedReplicas(now, replicas));

@@ -148,9 +148,10 @@ public record ClusterSigningCa(
     }
 
     private Instant notAfter(Duration requested, Instant now) {
-        Duration life = requested.compareTo(maxDuration) > 0 ? maxDuration : requested;
-        life = life.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : life;
-        Instant end = now.plus(life.compareTo(SHORT_LIVED) < 0 ? life : life.minus(BACKDATE));
+        Duration lifetime = requested.compareTo(maxDuration) > 0 ? maxDuration : requested;
+        lifetime = lifetime.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : lifetime;
+        Instant end =
+                now.plus(lifetime.compareTo(SHORT_LIVED) < 0 ? lifetime : lifetime.minus(BACKDATE));
         Instant own = certificate.getNotAfter().toInstant();
         return end.isBefore(own) ? end : own;
     }

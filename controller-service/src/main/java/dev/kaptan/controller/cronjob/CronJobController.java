@@ -36,7 +36,7 @@ public final class CronJobController implements ControlLoop {
     private final Informer<CronJob> cronJobs;
     private final Informer<Job> jobs;
     private final Controller<ObjectKey> controller;
-    private final ClockJumpDetector watch;
+    private final ClockJumpDetector detector;
 
     public CronJobController(ControllerContext shared) {
         var context = shared.of("cronjob-controller");
@@ -46,7 +46,7 @@ public final class CronJobController implements ControlLoop {
         jobs = context.informers().of(Job.class).index(CacheIndex.byController());
         cronJobs.handle(InformerEventHandler.onAny(this::enqueue));
         jobs.handle(new JobHandler());
-        watch =
+        detector =
                 new ClockJumpDetector(
                         context.clock(),
                         context.controllers().delayer(),
@@ -60,12 +60,12 @@ public final class CronJobController implements ControlLoop {
     @Override
     public void start() {
         controller.start();
-        watch.start();
+        detector.start();
     }
 
     @Override
     public void close() {
-        watch.close();
+        detector.close();
         controller.close();
     }
 
@@ -75,11 +75,11 @@ public final class CronJobController implements ControlLoop {
             return ReconcileResult.done();
         }
         var plan = CronJobPlanner.plan(cronJob, jobsOf(cronJob), context.clock().instant());
-        for (var remark : plan.events()) {
-            if (remark.normal()) {
-                context.events().normal(cronJob, remark.reason(), remark.message());
+        for (var plannedEvent : plan.events()) {
+            if (plannedEvent.normal()) {
+                context.events().normal(cronJob, plannedEvent.reason(), plannedEvent.message());
             } else {
-                context.events().warning(cronJob, remark.reason(), remark.message());
+                context.events().warning(cronJob, plannedEvent.reason(), plannedEvent.message());
             }
         }
         plan.delete().forEach(job -> delete(cronJob, job));
@@ -143,9 +143,12 @@ public final class CronJobController implements ControlLoop {
 
     /** Creates the Job for a run and records it in the status. */
     private void startRun(CronJob cronJob, Instant run, CronJobStatus status) {
-        var job = create(cronJob, ScheduledJobs.build(cronJob, run, CronJobPlanner.zone(cronJob)));
+        var job =
+                create(
+                        cronJob,
+                        ScheduledJobFactory.build(cronJob, run, CronJobPlanner.zone(cronJob)));
         status.setLastScheduleTime(ApiTimestamps.seconds(run));
-        if (job != null && ScheduledJobs.finishedCondition(job) == null) {
+        if (job != null && ScheduledJobFactory.finishedCondition(job) == null) {
             status.getActive().add(ObjectReferences.toVersion(job));
         }
     }
@@ -186,8 +189,8 @@ public final class CronJobController implements ControlLoop {
         @Override
         public void updated(Job before, Job after) {
             if (!Objects.equals(
-                    ScheduledJobs.finishedCondition(before),
-                    ScheduledJobs.finishedCondition(after))) {
+                    ScheduledJobFactory.finishedCondition(before),
+                    ScheduledJobFactory.finishedCondition(after))) {
                 enqueueOwner(after);
             }
         }

@@ -118,7 +118,7 @@ final class CronJobPlanner {
     }
 
     private void observe(Job job) {
-        var end = ScheduledJobs.finishedCondition(job);
+        var end = ScheduledJobFactory.finishedCondition(job);
         boolean listed =
                 status.getActive().stream()
                         .anyMatch(each -> job.getMetadata().getUid().equals(each.getUid()));

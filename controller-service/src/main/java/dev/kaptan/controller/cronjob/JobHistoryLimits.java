@@ -32,7 +32,7 @@ final class JobHistoryLimits {
         var ended =
                 jobs.stream()
                         .filter(job ->
-                                end.equals(ScheduledJobs.finishedCondition(job))
+                                end.equals(ScheduledJobFactory.finishedCondition(job))
                                         && !OwnerReferences.isTerminating(job))
                         .sorted(OLDEST_FIRST)
                         .toList();

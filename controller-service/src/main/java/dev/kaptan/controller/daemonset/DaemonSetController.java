@@ -9,10 +9,10 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.ownership.OwnedPods;
+import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.revisions.ControllerRevisionHistory;
 import dev.kaptan.controller.revisions.ControllerRevisions;
 
@@ -42,7 +42,7 @@ public final class DaemonSetController implements ControlLoop {
     private final ControllerContext context;
     private final Informer<DaemonSet> sets;
     private final Informer<Node> nodes;
-    private final OwnedPods<DaemonSet> pods;
+    private final OwnedPodTracker<DaemonSet> pods;
     private final ControllerRevisionHistory history;
     private final FailedPodBackoff failed = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
@@ -55,9 +55,9 @@ public final class DaemonSetController implements ControlLoop {
         nodes = context.informers().of(Node.class);
         history = new ControllerRevisionHistory(context);
         pods =
-                new OwnedPods<>(
+                new OwnedPodTracker<>(
                         context,
-                        OwnedPods.OwnerKind.withDefaults(
+                        OwnedPodTracker.OwnerKind.withDefaults(
                                 DaemonSet.class, set -> set.getSpec().getSelector()),
                         controller.queue());
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
@@ -114,7 +114,8 @@ public final class DaemonSetController implements ControlLoop {
         var wait =
                 shortest(
                         syncResult.left,
-                        PodState.untilAvailable(owned, state.minReadySeconds(), state.now()));
+                        PodStatusQueries.untilAvailable(
+                                owned, state.minReadySeconds(), state.now()));
         return wait == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(wait);
     }
 
@@ -131,7 +132,8 @@ public final class DaemonSetController implements ControlLoop {
         Duration wait = null;
         var delete = new ArrayList<Pod>();
         for (var pod : plan.delete()) {
-            var left = PodState.isFinished(pod) ? backOffFailedPod(state, pod) : Duration.ZERO;
+            var left =
+                    PodStatusQueries.isFinished(pod) ? backOffFailedPod(state, pod) : Duration.ZERO;
             if (left.isZero()) {
                 delete.add(pod);
             } else {
@@ -154,7 +156,7 @@ public final class DaemonSetController implements ControlLoop {
                 failed.remaining(
                         state.set(), String.valueOf(DaemonPodFactory.nodeOf(pod)), state.now());
         if (left.isZero()) {
-            boolean succeeded = PodState.phase(pod).equals("Succeeded");
+            boolean succeeded = PodStatusQueries.phase(pod).equals("Succeeded");
             context.events()
                     .warning(
                             state.set(),

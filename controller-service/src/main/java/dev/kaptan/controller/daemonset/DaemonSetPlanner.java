@@ -1,7 +1,7 @@
 package dev.kaptan.controller.daemonset;
 
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -48,7 +48,9 @@ final class DaemonSetPlanner {
 
     /** Deletes terminated and surplus Pods. */
     private void deleteExcess(String node) {
-        state.notTerminating(node).stream().filter(PodState::isFinished).forEach(draft.delete::add);
+        state.notTerminating(node).stream()
+                .filter(PodStatusQueries::isFinished)
+                .forEach(draft.delete::add);
         var running = state.running(node);
         if (running.size() < 2) {
             return;
@@ -78,6 +80,6 @@ final class DaemonSetPlanner {
      * available.
      */
     private boolean canDeleteOld(Pod old, Pod successor) {
-        return !PodState.isReady(old) || state.isAvailable(successor);
+        return !PodStatusQueries.isReady(old) || state.isAvailable(successor);
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.controller.daemonset;
 
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.IntOrPercent;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Node;
@@ -56,7 +56,7 @@ record DaemonSetSnapshot(
 
     /** Returns the Pods that are neither terminated nor terminating. */
     List<Pod> running(String node) {
-        return podsOn(node).stream().filter(PodState::isActive).toList();
+        return podsOn(node).stream().filter(PodStatusQueries::isActive).toList();
     }
 
     List<Pod> notTerminating(String node) {
@@ -74,7 +74,7 @@ record DaemonSetSnapshot(
     }
 
     boolean isAvailable(Pod pod) {
-        return PodState.isAvailable(pod, minReadySeconds(), now);
+        return PodStatusQueries.isAvailable(pod, minReadySeconds(), now);
     }
 
     int desired() {

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.daemonset;
 
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatus;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatusBuilder;
@@ -30,7 +30,7 @@ final class DaemonSetStatusCalculator {
             if (!pods.isEmpty()) {
                 var oldest = pods.getFirst();
                 current++;
-                ready += PodState.isReady(oldest) ? 1 : 0;
+                ready += PodStatusQueries.isReady(oldest) ? 1 : 0;
                 available += state.isAvailable(oldest) ? 1 : 0;
                 updated += state.isUpdated(oldest) ? 1 : 0;
             }

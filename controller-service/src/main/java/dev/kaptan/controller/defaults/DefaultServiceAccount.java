@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The ServiceAccount {@code default}, used by Pods that do not specify one. */
-final class DefaultServiceAccount implements NamespaceDefault<ServiceAccount> {
+final class DefaultServiceAccount implements NamespaceDefaultObject<ServiceAccount> {
 
     @Override
     public String name() {

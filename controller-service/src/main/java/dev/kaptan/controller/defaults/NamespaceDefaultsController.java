@@ -24,7 +24,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
     private static final int WORKERS = 2;
 
     private final KubernetesClient client;
-    private final NamespaceDefault<T> defaults;
+    private final NamespaceDefaultObject<T> defaults;
     private final Informer<Namespace> namespaces;
     private final Informer<T> objects;
     private final Controller<String> controller;
@@ -52,7 +52,10 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
     }
 
     private NamespaceDefaultsController(
-            String name, Class<T> type, NamespaceDefault<T> defaults, ControllerContext context) {
+            String name,
+            Class<T> type,
+            NamespaceDefaultObject<T> defaults,
+            ControllerContext context) {
         this.client = context.client();
         this.defaults = defaults;
         controller = context.controllers().controller(name, WORKERS, this::reconcile);

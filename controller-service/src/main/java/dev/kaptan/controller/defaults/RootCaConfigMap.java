@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 /** The ConfigMap with the CA bundle that Pods use to verify the API server. */
-final class RootCaConfigMap implements NamespaceDefault<ConfigMap> {
+final class RootCaConfigMap implements NamespaceDefaultObject<ConfigMap> {
     private static final String DESCRIPTION =
             "Contains a CA bundle that can be used to verify the kube-apiserver when using internal"
                     + " endpoints such as the internal service IP or kubernetes.default.svc. No"

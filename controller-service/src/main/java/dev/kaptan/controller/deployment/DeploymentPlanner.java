@@ -58,7 +58,7 @@ final class DeploymentPlanner {
     private List<DeploymentStep> syncRevision() {
         var newest = deploymentSnapshot.newest();
         if (newest != null) {
-            var refreshed = NewReplicaSets.refresh(deploymentSnapshot, newest);
+            var refreshed = NewReplicaSetFactory.refresh(deploymentSnapshot, newest);
             return refreshed == null ? List.of() : List.of(new DeploymentStep.Update(refreshed));
         }
         // The Recreate strategy creates the new ReplicaSet itself, once the last old Pod is gone.
@@ -67,7 +67,7 @@ final class DeploymentPlanner {
                 ? List.of()
                 : List.of(
                         new DeploymentStep.Create(
-                                NewReplicaSets.create(
+                                NewReplicaSetFactory.create(
                                         deploymentSnapshot,
                                         new ReplicaSetScaler(deploymentSnapshot)
                                                 .maxNewReplicas())));
@@ -84,7 +84,7 @@ final class DeploymentPlanner {
     }
 
     private boolean isComplete() {
-        return RolloutProgress.isComplete(
+        return RolloutProgressReporter.isComplete(
                 deploymentSnapshot, DeploymentStatusCalculator.counts(deploymentSnapshot));
     }
 
@@ -95,7 +95,7 @@ final class DeploymentPlanner {
     private DeploymentPlan finish(List<DeploymentStep> steps, boolean conditions) {
         var before = DeploymentStatusCalculator.currentStatus(deploymentSnapshot);
         var after = DeploymentStatusCalculator.counts(deploymentSnapshot);
-        var progress = new RolloutProgress(deploymentSnapshot, before, after);
+        var progress = new RolloutProgressReporter(deploymentSnapshot, before, after);
         if (conditions) {
             RolloutTransitionConditions.add(deploymentSnapshot, after, steps);
             if (!deploymentSnapshot.paused()) {
@@ -130,7 +130,7 @@ final class DeploymentPlanner {
         if (newest == null) {
             return null;
         }
-        var refreshed = NewReplicaSets.refresh(deploymentSnapshot, newest);
+        var refreshed = NewReplicaSetFactory.refresh(deploymentSnapshot, newest);
         return DeploymentAnnotations.of(refreshed == null ? newest : refreshed)
                 .get(DeploymentAnnotations.REVISION);
     }

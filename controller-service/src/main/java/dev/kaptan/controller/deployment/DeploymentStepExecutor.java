@@ -84,14 +84,14 @@ final class DeploymentStepExecutor {
     }
 
     private void reportRejection(KubernetesClientException rejected) {
-        if (RolloutProgress.deadline(deploymentSnapshot) == null
+        if (RolloutProgressReporter.deadline(deploymentSnapshot) == null
                 || rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
             return;
         }
         var status = DeploymentStatusCalculator.counts(deploymentSnapshot);
         new DeploymentConditions(status, deploymentSnapshot.now())
                 .set(
-                        RolloutProgress.PROGRESSING,
+                        RolloutProgressReporter.PROGRESSING,
                         "False",
                         "ReplicaSetCreateError",
                         FailureMessage.of(rejected));

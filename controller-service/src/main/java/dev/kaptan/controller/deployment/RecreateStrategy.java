@@ -1,7 +1,7 @@
 package dev.kaptan.controller.deployment;
 
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -33,7 +33,7 @@ final class RecreateStrategy {
         if (newest == null) {
             return List.of(
                     new DeploymentStep.Create(
-                            NewReplicaSets.create(
+                            NewReplicaSetFactory.create(
                                     deploymentSnapshot, deploymentSnapshot.desired())));
         }
         return DeploymentSnapshot.replicas(newest) == deploymentSnapshot.desired()
@@ -50,6 +50,6 @@ final class RecreateStrategy {
     private boolean isOldAndRunning(Pod pod) {
         ReplicaSet newest = deploymentSnapshot.newest();
         return (newest == null || !OwnerReferences.controls(newest, pod))
-                && !PodState.isFinished(pod);
+                && !PodStatusQueries.isFinished(pod);
     }
 }

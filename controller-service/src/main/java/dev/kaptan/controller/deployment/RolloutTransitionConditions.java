@@ -13,7 +13,7 @@ final class RolloutTransitionConditions {
             DeploymentSnapshot deploymentSnapshot,
             DeploymentStatus status,
             List<DeploymentStep> steps) {
-        if (RolloutProgress.deadline(deploymentSnapshot) == null) {
+        if (RolloutProgressReporter.deadline(deploymentSnapshot) == null) {
             return;
         }
         var conditions = new DeploymentConditions(status, deploymentSnapshot.now());
@@ -21,7 +21,7 @@ final class RolloutTransitionConditions {
         for (var step : steps) {
             if (step instanceof DeploymentStep.Create(ReplicaSet set)) {
                 conditions.set(
-                        RolloutProgress.PROGRESSING,
+                        RolloutProgressReporter.PROGRESSING,
                         "True",
                         "NewReplicaSetCreated",
                         "Created new replica set \"" + set.getMetadata().getName() + "\"");
@@ -32,20 +32,21 @@ final class RolloutTransitionConditions {
 
     private static void checkPaused(
             DeploymentSnapshot deploymentSnapshot, DeploymentConditions conditions) {
-        var current = conditions.find(RolloutProgress.PROGRESSING);
-        if (current != null && RolloutProgress.TIMED_OUT.equals(current.getReason())) {
+        var current = conditions.find(RolloutProgressReporter.PROGRESSING);
+        if (current != null && RolloutProgressReporter.TIMED_OUT.equals(current.getReason())) {
             return;
         }
-        boolean noted = current != null && RolloutProgress.PAUSED.equals(current.getReason());
+        boolean noted =
+                current != null && RolloutProgressReporter.PAUSED.equals(current.getReason());
         if (deploymentSnapshot.paused() && !noted) {
             conditions.set(
-                    RolloutProgress.PROGRESSING,
+                    RolloutProgressReporter.PROGRESSING,
                     "Unknown",
-                    RolloutProgress.PAUSED,
+                    RolloutProgressReporter.PAUSED,
                     "Deployment is paused");
         } else if (!deploymentSnapshot.paused() && noted) {
             conditions.set(
-                    RolloutProgress.PROGRESSING,
+                    RolloutProgressReporter.PROGRESSING,
                     "Unknown",
                     "DeploymentResumed",
                     "Deployment is resumed");
@@ -55,9 +56,9 @@ final class RolloutTransitionConditions {
     private static void checkFoundReplicaSet(
             DeploymentSnapshot deploymentSnapshot, DeploymentConditions conditions) {
         var newest = deploymentSnapshot.newest();
-        if (newest != null && conditions.find(RolloutProgress.PROGRESSING) == null) {
+        if (newest != null && conditions.find(RolloutProgressReporter.PROGRESSING) == null) {
             conditions.set(
-                    RolloutProgress.PROGRESSING,
+                    RolloutProgressReporter.PROGRESSING,
                     "True",
                     "FoundNewReplicaSet",
                     "Found new replica set \"" + newest.getMetadata().getName() + "\"");

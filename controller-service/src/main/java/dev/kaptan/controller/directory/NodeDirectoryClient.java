@@ -34,10 +34,10 @@ public final class NodeDirectoryClient {
      *
      * @param snapshot true for a snapshot, false for another volume
      */
-    public record DataSource(DirectoryHandle directory, boolean snapshot) {}
+    public record DataSource(NodeDirectoryRef directory, boolean snapshot) {}
 
     /** Creates a volume's directory if it does not exist, and returns its path on the node. */
-    public String create(DirectoryHandle volume) throws InterruptedException {
+    public String create(NodeDirectoryRef volume) throws InterruptedException {
         var response = send("PUT", VOLUMES, volume, "");
         var path = response.get("path");
         if (path == null) {
@@ -52,7 +52,7 @@ public final class NodeDirectoryClient {
      *
      * @return null while copying is in progress; call again
      */
-    public @Nullable String populate(DirectoryHandle volume, DataSource dataSource)
+    public @Nullable String populate(NodeDirectoryRef volume, DataSource dataSource)
             throws InterruptedException {
         // Use a separate URL, because older agents would ignore the source and create an empty
         // directory.
@@ -62,7 +62,7 @@ public final class NodeDirectoryClient {
     }
 
     /** Deletes a volume's directory and its contents. */
-    public void remove(DirectoryHandle volume) throws InterruptedException {
+    public void remove(NodeDirectoryRef volume) throws InterruptedException {
         var response = send("DELETE", VOLUMES, volume, "");
     }
 
@@ -70,7 +70,7 @@ public final class NodeDirectoryClient {
      * Starts the snapshot if it does not exist, and returns whether it is complete. Call again
      * until it is.
      */
-    public boolean createSnapshot(DirectoryHandle snapshot, String volume)
+    public boolean createSnapshot(NodeDirectoryRef snapshot, String volume)
             throws InterruptedException {
         return isReady(
                 send(
@@ -85,12 +85,12 @@ public final class NodeDirectoryClient {
      * Returns whether a complete snapshot exists. Does not use GET, because permission to GET a
      * node's proxy also allows running commands in its containers.
      */
-    public boolean hasSnapshot(DirectoryHandle snapshot) throws InterruptedException {
+    public boolean hasSnapshot(NodeDirectoryRef snapshot) throws InterruptedException {
         return isReady(send("PUT", SNAPSHOTS, snapshot, ""), snapshot);
     }
 
     /** Deletes a snapshot, even an incomplete one. */
-    public void removeSnapshot(DirectoryHandle snapshot) throws InterruptedException {
+    public void removeSnapshot(NodeDirectoryRef snapshot) throws InterruptedException {
         var response = send("DELETE", SNAPSHOTS, snapshot, "");
     }
 
@@ -98,7 +98,7 @@ public final class NodeDirectoryClient {
      * Returns the {@code ready} field; fails if it is absent, as from an agent that cannot copy
      * volumes.
      */
-    private static boolean isReady(Map<?, ?> response, DirectoryHandle directory) {
+    private static boolean isReady(Map<?, ?> response, NodeDirectoryRef directory) {
         if (response.get("ready") instanceof Boolean ready) {
             return ready;
         }
@@ -106,7 +106,7 @@ public final class NodeDirectoryClient {
                 "node " + directory.node() + " runs an older agent that cannot copy volumes");
     }
 
-    private Map<?, ?> send(String method, String kind, DirectoryHandle directory, String query)
+    private Map<?, ?> send(String method, String kind, NodeDirectoryRef directory, String query)
             throws InterruptedException {
         var path =
                 "/api/v1/nodes/%s/proxy/%s/%s%s"

@@ -9,7 +9,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -69,19 +69,19 @@ public final class DisruptionController implements ControlLoop {
                                     .withStatus(result.status())
                                     .build())
                     .updateStatus();
-            result.events().forEach(remark -> record(statusCalculator, remark));
+            result.events().forEach(event -> record(statusCalculator, event));
         }
         return result.requeueAfter() == null
                 ? ReconcileResult.done()
                 : ReconcileResult.requeueAfter(result.requeueAfter());
     }
 
-    private void record(PodDisruptionBudget budget, PdbStatusCalculator.PlannedEvent remark) {
-        var about = remark.pod() == null ? budget : remark.pod();
-        if (remark.normal()) {
-            context.events().normal(about, remark.reason(), remark.message());
+    private void record(PodDisruptionBudget budget, PdbStatusCalculator.PlannedEvent event) {
+        var about = event.pod() == null ? budget : event.pod();
+        if (event.normal()) {
+            context.events().normal(about, event.reason(), event.message());
         } else {
-            context.events().warning(about, remark.reason(), remark.message());
+            context.events().warning(about, event.reason(), event.message());
         }
     }
 
@@ -107,7 +107,7 @@ public final class DisruptionController implements ControlLoop {
                 enqueueBudgets(before);
             }
             if (relabelled
-                    || PodState.isReady(before) != PodState.isReady(after)
+                    || PodStatusQueries.isReady(before) != PodStatusQueries.isReady(after)
                     || OwnerReferences.isTerminating(before)
                             != OwnerReferences.isTerminating(after)) {
                 enqueueBudgets(after);

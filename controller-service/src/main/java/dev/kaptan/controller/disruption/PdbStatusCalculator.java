@@ -3,7 +3,7 @@ package dev.kaptan.controller.disruption;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.IntOrPercent;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -184,7 +184,7 @@ final class PdbStatusCalculator {
                         pods.stream()
                                 .filter(pod -> !OwnerReferences.isTerminating(pod))
                                 .filter(pod -> !disrupted.containsKey(pod.getMetadata().getName()))
-                                .filter(PodState::isReady)
+                                .filter(PodStatusQueries::isReady)
                                 .count();
         int allowed = expectedPods.expected <= 0 ? 0 : Math.max(0, healthy - expectedPods.healthy);
         var status =

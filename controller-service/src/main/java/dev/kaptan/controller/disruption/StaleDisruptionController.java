@@ -9,7 +9,7 @@ import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -74,11 +74,11 @@ public final class StaleDisruptionController implements ControlLoop {
      * kubelet terminates Pods without deleting them.
      */
     private static @Nullable PodCondition pendingDisruption(Pod pod) {
-        var condition = PodState.condition(pod, DisruptionTargetCondition.TYPE);
+        var condition = PodStatusQueries.condition(pod, DisruptionTargetCondition.TYPE);
         return condition != null
                         && "True".equals(condition.getStatus())
                         && !"TerminationByKubelet".equals(condition.getReason())
-                        && PodState.isActive(pod)
+                        && PodStatusQueries.isActive(pod)
                 ? condition
                 : null;
     }

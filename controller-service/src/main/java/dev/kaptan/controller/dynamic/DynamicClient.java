@@ -110,8 +110,9 @@ public final class DynamicClient {
         boolean versioned = !Json.text(change, "metadata", "resourceVersion").isEmpty();
         for (int attempt = 1; ; attempt++) {
             var response = getAndReplace(path, subresource, change);
-            boolean overtaken = response.code() == HttpURLConnection.HTTP_CONFLICT && !versioned;
-            if (!overtaken || attempt == MAX_ATTEMPTS) {
+            boolean retryableConflict =
+                    response.code() == HttpURLConnection.HTTP_CONFLICT && !versioned;
+            if (!retryableConflict || attempt == MAX_ATTEMPTS) {
                 if (response.code() != HttpURLConnection.HTTP_NOT_FOUND) {
                     check(response);
                 }

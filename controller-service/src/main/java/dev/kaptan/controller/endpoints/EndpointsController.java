@@ -10,7 +10,7 @@ import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
-import dev.kaptan.controller.services.ServicePodHandler;
+import dev.kaptan.controller.services.ServicePodEventHandler;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
@@ -45,7 +45,7 @@ public final class EndpointsController implements ControlLoop {
         endpoints = context.informers().of(Endpoints.class);
         services.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
-        pods.handle(new ServicePodHandler(services.store(), controller.queue()));
+        pods.handle(new ServicePodEventHandler(services.store(), controller.queue()));
         endpoints.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
     }

@@ -1,9 +1,9 @@
 package dev.kaptan.controller.endpoints;
 
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.services.ServiceEndpointRules;
-import dev.kaptan.controller.services.ServicePorts;
+import dev.kaptan.controller.services.TargetPortResolver;
 
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
@@ -39,7 +39,7 @@ final class EndpointsPlanner {
                                 .thenComparing(pod -> pod.getMetadata().getName()))
                 .limit(MAX_CAPACITY)
                 .forEach(pod -> {
-                    var ports = ServicePorts.resolve(pod, service);
+                    var ports = TargetPortResolver.resolve(pod, service);
                     byPorts.computeIfAbsent(ports.toString(), text -> new Subset(ports))
                             .add(service, pod);
                 });
@@ -52,21 +52,21 @@ final class EndpointsPlanner {
 
     private static boolean isPublishable(Service service, Pod pod) {
         return ServiceEndpointRules.endpointIp(pod) != null
-                && !PodState.isFinished(pod)
+                && !PodStatusQueries.isFinished(pod)
                 && (!OwnerReferences.isTerminating(pod)
                         || ServiceEndpointRules.publishesNotReady(service));
     }
 
     private static boolean isReady(Service service, Pod pod) {
-        return ServiceEndpointRules.publishesNotReady(service) || PodState.isReady(pod);
+        return ServiceEndpointRules.publishesNotReady(service) || PodStatusQueries.isReady(pod);
     }
 
     private static final class Subset {
-        private final List<ServicePorts.ResolvedPort> ports;
+        private final List<TargetPortResolver.ResolvedPort> ports;
         private final List<EndpointAddress> ready = new ArrayList<>();
         private final List<EndpointAddress> notReady = new ArrayList<>();
 
-        Subset(List<ServicePorts.ResolvedPort> ports) {
+        Subset(List<TargetPortResolver.ResolvedPort> ports) {
             this.ports = ports;
         }
 
@@ -92,7 +92,7 @@ final class EndpointsPlanner {
             return new EndpointSubset(ready, notReady, ports.stream().map(Subset::port).toList());
         }
 
-        private static EndpointPort port(ServicePorts.ResolvedPort port) {
+        private static EndpointPort port(TargetPortResolver.ResolvedPort port) {
             return new EndpointPort(
                     port.appProtocol(),
                     port.name().isEmpty() ? null : port.name(),

@@ -10,7 +10,7 @@ import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
-import dev.kaptan.controller.services.ServicePodHandler;
+import dev.kaptan.controller.services.ServicePodEventHandler;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,10 +36,10 @@ public final class EndpointSliceController implements ControlLoop {
         nodes = context.informers().of(Node.class);
         slices =
                 new ManagedEndpointSlices(
-                        EndpointSliceTemplate.MANAGER, context, controller.queue());
+                        EndpointSliceFactory.MANAGER, context, controller.queue());
         services.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
-        pods.handle(new ServicePodHandler(services.store(), controller.queue()));
+        pods.handle(new ServicePodEventHandler(services.store(), controller.queue()));
     }
 
     @Override

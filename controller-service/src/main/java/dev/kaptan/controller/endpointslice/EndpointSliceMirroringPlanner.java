@@ -138,8 +138,8 @@ final class EndpointSliceMirroringPlanner {
             Endpoints endpoints, EndpointSubset subset, String type, List<Endpoint> mirrored) {
         var metadata = endpoints.getMetadata();
         var labels = copy(metadata.getLabels());
-        labels.put(EndpointSliceTemplate.SERVICE_NAME, metadata.getName());
-        labels.put(EndpointSliceTemplate.MANAGED_BY, MANAGER);
+        labels.put(EndpointSliceFactory.SERVICE_NAME, metadata.getName());
+        labels.put(EndpointSliceFactory.MANAGED_BY, MANAGER);
         var annotations = copy(metadata.getAnnotations());
         annotations.keySet().removeAll(NOT_COPIED);
         return new EndpointSliceBuilder()

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.controller.services.ServicePorts;
+import dev.kaptan.controller.services.TargetPortResolver;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,13 +31,13 @@ final class EndpointSlicePlanner {
     /** Upstream's max-endpoints-per-slice. */
     static final int MAX_ENDPOINTS_PER_SLICE = 100;
 
-    private final EndpointSliceTemplate template;
+    private final EndpointSliceFactory template;
     private final Deque<EndpointSlice> created = new ArrayDeque<>();
     private final List<EndpointSlice> updated = new ArrayList<>();
     private final Deque<EndpointSlice> deleted = new ArrayDeque<>();
 
     private EndpointSlicePlanner(Service service) {
-        template = new EndpointSliceTemplate(service);
+        template = new EndpointSliceFactory(service);
     }
 
     /**
@@ -60,27 +60,31 @@ final class EndpointSlicePlanner {
      * Groups endpoints by ports and then by Pod, because the endpoints of a slice share their
      * ports.
      */
-    private static Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> grouped(
+    private static Map<List<TargetPortResolver.ResolvedPort>, Map<String, Endpoint>> grouped(
             Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
-        Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> groups = new LinkedHashMap<>();
+        Map<List<TargetPortResolver.ResolvedPort>, Map<String, Endpoint>> groups =
+                new LinkedHashMap<>();
         for (var pod : pods) {
-            if (PodEndpoints.isPublishable(pod)) {
+            if (PodEndpointConverter.isPublishable(pod)) {
                 var nodeName = pod.getSpec().getNodeName();
                 var node = nodeName == null ? null : nodes.apply(nodeName);
                 groups.computeIfAbsent(
-                                ServicePorts.resolve(pod, service), ports -> new LinkedHashMap<>())
-                        .put(pod.getMetadata().getUid(), PodEndpoints.of(pod, service, node));
+                                TargetPortResolver.resolve(pod, service),
+                                ports -> new LinkedHashMap<>())
+                        .put(
+                                pod.getMetadata().getUid(),
+                                PodEndpointConverter.of(pod, service, node));
             }
         }
         return groups;
     }
 
     private void run(
-            Map<List<ServicePorts.ResolvedPort>, Map<String, Endpoint>> groups,
+            Map<List<TargetPortResolver.ResolvedPort>, Map<String, Endpoint>> groups,
             List<EndpointSlice> existing) {
-        Map<List<ServicePorts.ResolvedPort>, List<EndpointSlice>> byPorts = new HashMap<>();
+        Map<List<TargetPortResolver.ResolvedPort>, List<EndpointSlice>> byPorts = new HashMap<>();
         for (var slice : existing) {
-            byPorts.computeIfAbsent(EndpointSliceTemplate.ports(slice), ports -> new ArrayList<>())
+            byPorts.computeIfAbsent(EndpointSliceFactory.ports(slice), ports -> new ArrayList<>())
                     .add(slice);
         }
         groups.forEach((ports, desired) -> {
@@ -124,7 +128,7 @@ final class EndpointSlicePlanner {
     }
 
     private void fill(
-            List<ServicePorts.ResolvedPort> ports,
+            List<TargetPortResolver.ResolvedPort> ports,
             Map<String, Endpoint> desired,
             List<EndpointSlice> slices) {
         var missing = new LinkedHashMap<>(desired);

@@ -28,7 +28,7 @@ final class ManagedEndpointSlices {
     private final EndpointSliceTracker writes = new EndpointSliceTracker();
 
     /**
-     * @param manager the value of the label {@link EndpointSliceTemplate#MANAGED_BY}
+     * @param manager the value of the label {@link EndpointSliceFactory#MANAGED_BY}
      * @param services the queue of Services to sync
      */
     ManagedEndpointSlices(
@@ -50,10 +50,10 @@ final class ManagedEndpointSlices {
     /** Returns the Service that a slice belongs to; null if another controller manages it. */
     private @Nullable ObjectKey service(EndpointSlice slice) {
         var labels = slice.getMetadata().getLabels();
-        if (labels == null || !manager.equals(labels.get(EndpointSliceTemplate.MANAGED_BY))) {
+        if (labels == null || !manager.equals(labels.get(EndpointSliceFactory.MANAGED_BY))) {
             return null;
         }
-        var name = labels.get(EndpointSliceTemplate.SERVICE_NAME);
+        var name = labels.get(EndpointSliceFactory.SERVICE_NAME);
         return name == null ? null : new ObjectKey(slice.getMetadata().getNamespace(), name);
     }
 

@@ -20,17 +20,17 @@ import java.util.function.Supplier;
 /** Processes one object at a time: reads its state, plans, executes the plan. */
 final class GarbageCollector {
     private final OwnerGraph graph;
-    private final GarbageCollectorClient live;
+    private final GarbageCollectorClient client;
     private final EventRecorder events;
     private final Supplier<WorkQueue<String>> queue;
 
     GarbageCollector(
             OwnerGraph graph,
-            GarbageCollectorClient live,
+            GarbageCollectorClient client,
             Supplier<WorkQueue<String>> queue,
             EventRecorder events) {
         this.graph = graph;
-        this.live = live;
+        this.client = client;
         this.queue = queue;
         this.events = events;
     }
@@ -76,7 +76,7 @@ final class GarbageCollector {
             return cached;
         }
         try {
-            var metadata = live.get(id);
+            var metadata = client.get(id);
             return metadata == null ? null : OwnerGraphNode.of(id, metadata);
         } catch (InvalidNameException invalid) {
             return null; // each dependent is then decided by its own reference
@@ -122,7 +122,7 @@ final class GarbageCollector {
         if (known != null && sameScope(known.id(), owner)) {
             return known.isDeletingDependents() ? OwnerState.WAITING : OwnerState.SOLID;
         }
-        var metadata = live.get(owner);
+        var metadata = client.get(owner);
         if (metadata == null) {
             return OwnerState.ABSENT;
         }
@@ -145,14 +145,15 @@ final class GarbageCollector {
             case GarbageCollectionStep.Keep keep -> {}
             case GarbageCollectionStep.AwaitDependents(List<String> uids) ->
                     uids.forEach(queue.get()::add);
-            case GarbageCollectionStep.SetOwners(var owners) -> live.setOwners(id, version, owners);
+            case GarbageCollectionStep.SetOwners(var owners) ->
+                    client.setOwners(id, version, owners);
             case GarbageCollectionStep.Delete(
                             GarbageCollectionStep.PropagationPolicy policy,
                             var unblocked) -> {
                 if (!unblocked.isEmpty()) {
-                    live.setOwners(id, version, unblocked);
+                    client.setOwners(id, version, unblocked);
                 }
-                live.delete(id, policy, unblocked.isEmpty() ? version : null);
+                client.delete(id, policy, unblocked.isEmpty() ? version : null);
             }
             case GarbageCollectionStep.RemoveFinalizer(String finalizer) ->
                     removeFinalizer(graphNode, finalizer);
@@ -167,7 +168,7 @@ final class GarbageCollector {
 
     private void removeFinalizer(OwnerGraphNode graphNode, String finalizer)
             throws InterruptedException {
-        live.setFinalizers(
+        client.setFinalizers(
                 graphNode.id(),
                 graphNode.resourceVersion(),
                 graphNode.finalizers().stream().filter(each -> !each.equals(finalizer)).toList());
@@ -175,9 +176,9 @@ final class GarbageCollector {
 
     private void removeOwnerReference(ObjectIdentity dependent, String owner)
             throws InterruptedException {
-        var metadata = live.get(dependent);
+        var metadata = client.get(dependent);
         if (metadata != null) {
-            live.setOwners(
+            client.setOwners(
                     dependent,
                     metadata.getResourceVersion(),
                     metadata.getOwnerReferences().stream()

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.gateway;
 
-import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.crd.BundledCrdInstaller;
 
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
@@ -23,8 +23,8 @@ final class GatewayApiCrds {
 
     private GatewayApiCrds() {}
 
-    static BundledCrds of(KubernetesClient client) {
-        return new BundledCrds(
+    static BundledCrdInstaller of(KubernetesClient client) {
+        return new BundledCrdInstaller(
                 client,
                 GROUP,
                 List.of(STABLE, BETA),
@@ -33,7 +33,7 @@ final class GatewayApiCrds {
     }
 
     static CustomResourceDefinition read(String kind, KubernetesSerialization serialization) {
-        var definition = BundledCrds.read(GatewayApiCrds.class, kind, serialization);
+        var definition = BundledCrdInstaller.read(GatewayApiCrds.class, kind, serialization);
         return new CustomResourceDefinitionBuilder(definition)
                 .editSpec()
                 .withVersions(versions(definition.getSpec().getVersions().getFirst(), kind))

@@ -5,14 +5,14 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayApiInformers;
 import dev.kaptan.client.gateway.GatewayProblem;
-import dev.kaptan.client.gateway.GatewayService;
+import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.crd.BundledCrds;
-import dev.kaptan.controller.loop.BuiltInObjects;
+import dev.kaptan.controller.crd.BundledCrdInstaller;
+import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -65,7 +65,7 @@ public final class GatewayController implements ControlLoop {
     }
 
     private final ControllerContext context;
-    private final BundledCrds crds;
+    private final BundledCrdInstaller crds;
     private final Informer<Service> services;
     private final GatewayCertificateChecker certificates;
     private final Controller<SyncKey> controller;
@@ -130,7 +130,7 @@ public final class GatewayController implements ControlLoop {
                                     .of(Gateway.class)
                                     .handle(InformerEventHandler.onAny(any -> enqueue())));
             gatewayInformers = known;
-            BuiltInObjects.afterDeletion(
+            BuiltInObjectRecreator.afterDeletion(
                     known.classes(), CLASS::equals, controller.queue(), SyncKey.RESTORE);
         }
         if (!known.synced()) {
@@ -258,19 +258,19 @@ public final class GatewayController implements ControlLoop {
     private boolean syncGateway(
             ResolvedGateway plan, GatewayStatusCalculator statuses, Map<String, Integer> routes) {
         var gateway = plan.gateway();
-        var key = GatewayService.keyOf(gateway);
+        var key = GatewayServiceMetadata.keyOf(gateway);
         var existing = services.store().get(key);
         boolean foreign = existing != null && !OwnerReferences.controls(gateway, existing);
         boolean written = foreign || ensureService(plan, existing);
         var status =
                 statuses.of(
                         plan,
-                        foreign ? null : GatewayLoadBalancer.assignedAddress(gateway, existing),
+                        foreign ? null : GatewayServiceFactory.assignedAddress(gateway, existing),
                         foreign
                                 ? new GatewayProblem(
                                         "NoResources",
                                         "Service %s has another owner".formatted(key))
-                                : GatewayLoadBalancer.missingAddressProblem(gateway),
+                                : GatewayServiceFactory.missingAddressProblem(gateway),
                         routes);
         return written
                 & (status.equals(gateway.getStatus())
@@ -279,7 +279,7 @@ public final class GatewayController implements ControlLoop {
 
     /** Creates or updates a Gateway's Service. */
     private boolean ensureService(ResolvedGateway plan, @Nullable Service existing) {
-        var desired = GatewayLoadBalancer.desiredService(plan, existing);
+        var desired = GatewayServiceFactory.desiredService(plan, existing);
         if (desired == null) {
             return deleteService(plan.gateway());
         }
@@ -296,10 +296,10 @@ public final class GatewayController implements ControlLoop {
      * Deletes the Service of a Gateway that this controller does not serve, or no longer serves.
      */
     private boolean deleteService(Gateway gateway) {
-        var existing = services.store().get(GatewayService.keyOf(gateway));
+        var existing = services.store().get(GatewayServiceMetadata.keyOf(gateway));
         return existing == null
                 || !OwnerReferences.controls(gateway, existing)
-                || GatewayService.ownerOf(existing) == null
+                || GatewayServiceMetadata.ownerOf(existing) == null
                 || tryWrite(
                         existing,
                         () -> {

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.BuiltInObjects;
+import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -58,7 +58,7 @@ public final class IngressController implements ControlLoop {
                     controller.queue().add(SERVICE);
                 }));
         classes.handle(InformerEventHandler.onAny(any -> enqueueAll()));
-        BuiltInObjects.afterDeletion(classes, CLASS::equals, controller.queue(), CLASS_KEY);
+        BuiltInObjectRecreator.afterDeletion(classes, CLASS::equals, controller.queue(), CLASS_KEY);
         services.handle(
                 InformerEventHandler.onAny(service -> {
                     if (ObjectKey.of(service).equals(SERVICE)) {

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.job;
 
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.loop.ParallelWrites.Result;
+import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.ownership.PodControl;
 import dev.kaptan.controller.ownership.PodWriteResult;
 

@@ -9,7 +9,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.ownership.OwnedPods;
+import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodEventMessages;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -38,7 +38,7 @@ public final class JobController implements ControlLoop {
     private final ControllerContext context;
     private final Informer<Job> jobs;
     private final Informer<Pod> allPods;
-    private final OwnedPods<Job> pods;
+    private final OwnedPodTracker<Job> pods;
     private final ApiJobWriter writes;
     private final Controller<ObjectKey> controller;
     private final Map<ObjectKey, JobSyncRecord> syncRecords = new ConcurrentHashMap<>();
@@ -50,9 +50,9 @@ public final class JobController implements ControlLoop {
         jobs = context.informers().of(Job.class);
         allPods = context.informers().of(Pod.class).index(TRACKED_PODS_BY_JOB);
         pods =
-                new OwnedPods<>(
+                new OwnedPodTracker<>(
                         context,
-                        new OwnedPods.OwnerKind<>(
+                        new OwnedPodTracker.OwnerKind<>(
                                 Job.class,
                                 job -> job.getSpec().getSelector(),
                                 JobSnapshot.FINALIZER,

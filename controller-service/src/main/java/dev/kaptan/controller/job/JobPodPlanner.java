@@ -86,10 +86,10 @@ final class JobPodPlanner {
                 return new JobPodStep.BackOff(left);
             }
         }
-        var template = new JobPodFactory(state.job());
+        var podFactory = new JobPodFactory(state.job());
         if (!state.indexed()) {
             return new JobPodStep.Create(
-                    java.util.Collections.nCopies(missing, template.withoutIndex()));
+                    java.util.Collections.nCopies(missing, podFactory.withoutIndex()));
         }
         var indexes = nextIndexes(missing);
         var due = indexes.stream().filter(index -> remainingBackoff(index).isZero()).toList();
@@ -100,7 +100,7 @@ final class JobPodPlanner {
                     .<JobPodStep>map(JobPodStep.BackOff::new)
                     .orElseGet(JobPodStep.NoAction::new);
         }
-        return new JobPodStep.Create(due.stream().map(index -> pod(template, index)).toList());
+        return new JobPodStep.Create(due.stream().map(index -> pod(podFactory, index)).toList());
     }
 
     private List<Integer> nextIndexes(int missing) {
@@ -117,9 +117,9 @@ final class JobPodPlanner {
         return podCounts.backoffOf(index).remainingBackoff(state.now());
     }
 
-    private Pod pod(JobPodFactory template, int index) {
+    private Pod pod(JobPodFactory podFactory, int index) {
         if (!state.hasBackoffLimitPerIndex()) {
-            return template.withIndex(index);
+            return podFactory.withIndex(index);
         }
         var before = podCounts.toReplace().get(index);
         boolean counts = before != null && state.decide(before).counts();
@@ -127,6 +127,6 @@ final class JobPodPlanner {
                 before == null ? 0 : PodCompletionIndex.failuresBefore(before) + (counts ? 1 : 0);
         int ignored =
                 before == null ? 0 : PodCompletionIndex.ignoredBefore(before) + (counts ? 0 : 1);
-        return template.withIndex(index, failures, ignored);
+        return podFactory.withIndex(index, failures, ignored);
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.controller.job;
 
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -92,7 +92,7 @@ record JobSnapshot(
     }
 
     boolean failed(Pod pod) {
-        var phase = PodState.phase(pod);
+        var phase = PodStatusQueries.phase(pod);
         return phase.equals("Failed")
                 || (!replacesOnlyFailedPods()
                         && OwnerReferences.isTerminating(pod)
@@ -100,7 +100,7 @@ record JobSnapshot(
     }
 
     static boolean succeeded(Pod pod) {
-        return PodState.phase(pod).equals("Succeeded");
+        return PodStatusQueries.phase(pod).equals("Succeeded");
     }
 
     PodFailurePolicyMatcher.Decision decide(Pod pod) {
@@ -129,12 +129,13 @@ record JobSnapshot(
     }
 
     List<Pod> active() {
-        return pods.stream().filter(PodState::isActive).toList();
+        return pods.stream().filter(PodStatusQueries::isActive).toList();
     }
 
     List<Pod> terminating() {
         return pods.stream()
-                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodState.isFinished(pod))
+                .filter(pod ->
+                        OwnerReferences.isTerminating(pod) && !PodStatusQueries.isFinished(pod))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.controller.job;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.ownership.PodWriteResult;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -188,7 +188,7 @@ final class JobSync {
     private void setPodCounts(JobStatus status) {
         var active = state.active();
         status.setActive(active.isEmpty() ? null : active.size());
-        status.setReady((int) active.stream().filter(PodState::isReady).count());
+        status.setReady((int) active.stream().filter(PodStatusQueries::isReady).count());
         status.setTerminating(state.terminating().size());
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -120,7 +120,7 @@ final class PodFailurePolicyMatcher {
     }
 
     private static boolean matches(PodFailurePolicyOnPodConditionsPattern pattern, Pod pod) {
-        var condition = PodState.condition(pod, pattern.getType());
+        var condition = PodStatusQueries.condition(pod, pattern.getType());
         var desired = pattern.getStatus() == null ? "True" : pattern.getStatus();
         return condition != null && desired.equals(condition.getStatus());
     }

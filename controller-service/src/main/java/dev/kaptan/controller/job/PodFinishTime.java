@@ -1,7 +1,7 @@
 package dev.kaptan.controller.job;
 
 import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -55,7 +55,7 @@ final class PodFinishTime {
     }
 
     private static @Nullable Instant unreadySince(Pod pod) {
-        var ready = PodState.condition(pod, "Ready");
+        var ready = PodStatusQueries.condition(pod, "Ready");
         return ready != null && "False".equals(ready.getStatus())
                 ? ApiTimestamps.parse(ready.getLastTransitionTime())
                 : null;

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.loadbalancer;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -116,7 +116,7 @@ final class LoadBalancerIpAllocator {
 
     private boolean contains(String address) {
         try {
-            return range.contains(Ipv4.parse(address));
+            return range.contains(Ipv4Address.parse(address));
         } catch (IllegalArgumentException e) {
             return false;
         }

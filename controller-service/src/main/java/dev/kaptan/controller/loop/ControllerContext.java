@@ -25,7 +25,7 @@ public record ControllerContext(
         ControllerFactory controllers,
         EventRecorder events,
         InstantSource clock,
-        ParallelWrites writes,
+        ParallelWriteExecutor writes,
         Function<String, KubernetesClient> accounts) {
 
     /** Returns the context of one controller, whose account name is also its Event source. */

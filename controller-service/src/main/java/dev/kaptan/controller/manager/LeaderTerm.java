@@ -6,7 +6,7 @@ import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.loop.ParallelWrites;
+import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,7 +27,7 @@ final class LeaderTerm implements AutoCloseable {
 
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
-    private final ParallelWrites writes;
+    private final ParallelWriteExecutor writes;
     private final List<ControlLoop> loops;
     private final Thread starter;
 
@@ -40,7 +40,7 @@ final class LeaderTerm implements AutoCloseable {
             ControlLoopFactory factory) {
         informers = new SharedInformers(client, events.skips());
         accounts = ServiceAccountClients.open(client, "kube-system", clock);
-        writes = new ParallelWrites(maxConcurrentWrites);
+        writes = new ParallelWriteExecutor(maxConcurrentWrites);
         loops =
                 factory.create(
                         new ControllerContext(

@@ -28,7 +28,7 @@ public final class NodeLifecycleController implements ControlLoop {
 
     private final ControllerContext context;
     private final Duration grace;
-    private final ZoneEvictionQueue evictionQueue;
+    private final ZoneEvictionRateLimiter evictionQueue;
     private final NodeHeartbeatTracker heartbeats;
     private final Informer<Node> nodes;
     private final PodNotReadyMarker readyMarker;
@@ -46,7 +46,7 @@ public final class NodeLifecycleController implements ControlLoop {
             ControllerContext shared) {
         var context = shared.of("node-controller");
         this.context = context;
-        this.evictionQueue = new ZoneEvictionQueue(rates);
+        this.evictionQueue = new ZoneEvictionRateLimiter(rates);
         this.grace = grace;
         this.heartbeats = heartbeats;
         controller = context.controllers().controller("node_lifecycle", WORKERS, this::reconcile);
@@ -81,14 +81,14 @@ public final class NodeLifecycleController implements ControlLoop {
         }
         var left = Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
         var current = left.isPositive() ? node : markUnknown(node);
-        var turn = evictionQueue.decide(current, nodes.store().list(), now());
-        taint(current, turn.evicts());
+        var decision = evictionQueue.decide(current, nodes.store().list(), now());
+        taint(current, decision.evicts());
         readyMarker.markPodsOn(current);
-        if (turn.requeueAfter().isZero()) {
+        if (decision.requeueAfter().isZero()) {
             return left.isPositive() ? ReconcileResult.requeueAfter(left) : ReconcileResult.done();
         }
-        boolean sooner = left.isPositive() && left.compareTo(turn.requeueAfter()) < 0;
-        return ReconcileResult.requeueAfter(sooner ? left : turn.requeueAfter());
+        boolean sooner = left.isPositive() && left.compareTo(decision.requeueAfter()) < 0;
+        return ReconcileResult.requeueAfter(sooner ? left : decision.requeueAfter());
     }
 
     private Node markUnknown(Node node) {
@@ -108,8 +108,8 @@ public final class NodeLifecycleController implements ControlLoop {
     }
 
     private void taint(Node node, boolean evicts) {
-        var taints = NodeTaints.of(node, timestamp(), evicts);
-        if (!taints.equals(NodeTaints.currentTaints(node))) {
+        var taints = NodeConditionTaints.of(node, timestamp(), evicts);
+        if (!taints.equals(NodeConditionTaints.currentTaints(node))) {
             context.client()
                     .resource(
                             new NodeBuilder(node)
@@ -154,8 +154,8 @@ public final class NodeLifecycleController implements ControlLoop {
          * heartbeat.
          */
         private static boolean isAgentReport(Node before, Node after) {
-            var old = NodeTaints.condition(before, "Ready");
-            var ready = NodeTaints.condition(after, "Ready");
+            var old = NodeConditionTaints.condition(before, "Ready");
+            var ready = NodeConditionTaints.condition(after, "Ready");
             return ready != null
                     && !"Unknown".equals(ready.getStatus())
                     && (old == null

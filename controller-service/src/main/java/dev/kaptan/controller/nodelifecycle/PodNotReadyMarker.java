@@ -4,8 +4,8 @@ import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.loop.ParallelWrites.Result;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,13 +29,13 @@ final class PodNotReadyMarker {
     }
 
     void markPodsOn(Node node) throws InterruptedException {
-        var ready = NodeTaints.condition(node, "Ready");
+        var ready = NodeConditionTaints.condition(node, "Ready");
         if (ready == null || !"Unknown".equals(ready.getStatus())) {
             return;
         }
         var writes =
                 pods.byIndex(CacheIndex.NODE, node.getMetadata().getName()).stream()
-                        .filter(PodState::isReady)
+                        .filter(PodStatusQueries::isReady)
                         .<Callable<Pod>>map(pod -> () -> markUnready(pod))
                         .toList();
         for (var result : context.writes().runAll(writes)) {

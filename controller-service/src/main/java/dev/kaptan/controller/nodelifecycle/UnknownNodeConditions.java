@@ -28,7 +28,7 @@ final class UnknownNodeConditions {
         }
         boolean changed = false;
         for (var type : CONDITIONS) {
-            var current = NodeTaints.condition(node, type);
+            var current = NodeConditionTaints.condition(node, type);
             if (current == null || !"Unknown".equals(current.getStatus())) {
                 conditions.removeIf(each -> each.getType().equals(type));
                 conditions.add(unknown(node, current, type, now));

@@ -4,8 +4,8 @@ import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.loop.ParallelWrites;
-import dev.kaptan.controller.loop.ParallelWrites.Result;
+import dev.kaptan.controller.loop.ParallelWriteExecutor;
+import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
  */
 public final class PodControl {
     private final KubernetesClient client;
-    private final ParallelWrites writes;
+    private final ParallelWriteExecutor writes;
     private final EventRecorder events;
     private final ControllerExpectations expectations;
     private final PodEventMessages eventMessages;
 
     PodControl(
             KubernetesClient client,
-            ParallelWrites writes,
+            ParallelWriteExecutor writes,
             EventRecorder events,
             ControllerExpectations expectations,
             PodEventMessages eventMessages) {

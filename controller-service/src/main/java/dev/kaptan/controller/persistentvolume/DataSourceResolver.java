@@ -6,8 +6,8 @@ import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PersistentVolumeMatcher;
 import dev.kaptan.client.volume.StorageAnnotations;
-import dev.kaptan.controller.directory.DirectoryHandle;
 import dev.kaptan.controller.directory.NodeDirectoryClient.DataSource;
+import dev.kaptan.controller.directory.NodeDirectoryRef;
 import dev.kaptan.controller.directory.VolumeNodeResolver;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.snapshot.VolumeSnapshotView;
@@ -71,7 +71,7 @@ final class DataSourceResolver {
      * @throws NotReadyException if it is not ready yet
      * @throws IllegalStateException if it is unusable
      */
-    DataSource find(VolumeBindingStep.Provision step) throws InterruptedException {
+    DataSource find(VolumeSyncStep.Provision step) throws InterruptedException {
         var claim = step.claim();
         var source = claim.getSpec().getDataSource();
         if (source == null) {
@@ -134,7 +134,7 @@ final class DataSourceResolver {
                     "requested volume size %s is less than the size %s for the source snapshot "
                             + name);
         }
-        return new DataSource(DirectoryHandle.parse(dataSource.handle()), true);
+        return new DataSource(NodeDirectoryRef.parse(dataSource.handle()), true);
     }
 
     private GenericKubernetesResource read(String collection, String name, String snapshot)
@@ -181,7 +181,7 @@ final class DataSourceResolver {
                 || !PersistentVolumeMatcher.isReservedFor(volume, source)) {
             throw new IllegalStateException("claim in dataSource not bound or invalid");
         }
-        return new DataSource(new DirectoryHandle(node, volume.getMetadata().getName()), false);
+        return new DataSource(new NodeDirectoryRef(node, volume.getMetadata().getName()), false);
     }
 
     private static void requireCapacity(

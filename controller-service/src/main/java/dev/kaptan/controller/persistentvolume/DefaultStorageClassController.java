@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.BuiltInObjects;
+import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -26,7 +26,7 @@ public final class DefaultStorageClassController implements ControlLoop {
         this.context = context;
         classes = context.informers().of(StorageClass.class).store();
         controller = context.controllers().controller("standard_class", 1, this::ensureExists);
-        BuiltInObjects.afterDeletion(
+        BuiltInObjectRecreator.afterDeletion(
                 context.informers().of(StorageClass.class), NAME::equals, controller.queue(), NAME);
     }
 

@@ -5,9 +5,9 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
-import dev.kaptan.controller.directory.DirectoryHandle;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.directory.NodeDirectoryClient.DataSource;
+import dev.kaptan.controller.directory.NodeDirectoryRef;
 import dev.kaptan.controller.directory.VolumeNodeResolver;
 import dev.kaptan.controller.dynamic.DynamicClient;
 
@@ -51,20 +51,19 @@ final class DirectoryProvisioner {
     }
 
     /** Returns the name of the node on which the step runs, or an empty string. */
-    String nodeOf(VolumeBindingStep step) {
+    String nodeOf(VolumeSyncStep step) {
         var node =
                 switch (step) {
-                    case VolumeBindingStep.Provision provision -> provision.node();
-                    case VolumeBindingStep.AbandonCopy abandoned -> abandoned.node();
-                    case VolumeBindingStep.DeleteVolume(PersistentVolume volume) ->
-                            names.of(volume);
+                    case VolumeSyncStep.Provision provision -> provision.node();
+                    case VolumeSyncStep.AbandonCopy abandoned -> abandoned.node();
+                    case VolumeSyncStep.DeleteVolume(PersistentVolume volume) -> names.of(volume);
                     default -> null;
                 };
         return node == null ? "" : node;
     }
 
     /** Returns whether the Node that the scheduler selected has been deleted. */
-    boolean isSelectedNodeGone(VolumeBindingStep.Provision step) {
+    boolean isSelectedNodeGone(VolumeSyncStep.Provision step) {
         return step.node() != null && nodes.get(null, step.node()) == null;
     }
 
@@ -76,7 +75,7 @@ final class DirectoryProvisioner {
      * @return the delay before continuing; null once the volume exists
      * @throws RuntimeException on failure, with the reason in the claim's Events
      */
-    @Nullable Duration provision(VolumeBindingStep.Provision step) throws InterruptedException {
+    @Nullable Duration provision(VolumeSyncStep.Provision step) throws InterruptedException {
         var claim = step.claim();
         var name = "pvc-" + claim.getMetadata().getUid();
         if (client.persistentVolumes().withName(name).get() != null) {
@@ -103,7 +102,7 @@ final class DirectoryProvisioner {
                 sources.pinToNode(node, claim);
                 return COPY_POLL_INTERVAL;
             }
-            var handle = new DirectoryHandle(node.getMetadata().getName(), name);
+            var handle = new NodeDirectoryRef(node.getMetadata().getName(), name);
             var path =
                     source == null
                             ? directories.create(handle)
@@ -135,7 +134,7 @@ final class DirectoryProvisioner {
     /**
      * Returns the data source's node, or the scheduler's selected node if there is no data source.
      */
-    private Node node(VolumeBindingStep.Provision step, @Nullable DataSource source) {
+    private Node node(VolumeSyncStep.Provision step, @Nullable DataSource source) {
         if (source == null) {
             return node(step);
         }
@@ -149,7 +148,7 @@ final class DirectoryProvisioner {
         return node;
     }
 
-    private Node node(VolumeBindingStep.Provision step) {
+    private Node node(VolumeSyncStep.Provision step) {
         @Nullable Node node = step.node() == null ? null : nodes.get(null, step.node());
         if (node == null) {
             throw new IllegalStateException(
@@ -182,7 +181,7 @@ final class DirectoryProvisioner {
     }
 
     private static PersistentVolume volume(
-            VolumeBindingStep.Provision step, String name, Node node, String path) {
+            VolumeSyncStep.Provision step, String name, Node node, String path) {
         var claim = step.claim();
         var policy = step.storageClass().getReclaimPolicy();
         var volume =
@@ -226,13 +225,13 @@ final class DirectoryProvisioner {
     }
 
     /** Deletes the data copied for a claim, unless a volume references it. */
-    void abandon(VolumeBindingStep.AbandonCopy step) throws InterruptedException {
+    void abandon(VolumeSyncStep.AbandonCopy step) throws InterruptedException {
         var name = "pvc-" + step.claim().getMetadata().getUid();
         if (step.node() != null
                 && client.persistentVolumes().withName(name).get() == null
                 && client.nodes().withName(step.node()).get() != null) {
             try {
-                directories.remove(new DirectoryHandle(step.node(), name));
+                directories.remove(new NodeDirectoryRef(step.node(), name));
             } catch (RuntimeException failure) {
                 events.warning(step.claim(), "VolumeFailedDelete", FailureMessage.of(failure));
                 throw failure;
@@ -254,7 +253,7 @@ final class DirectoryProvisioner {
         }
         var node = names.of(volume);
         if (node != null && client.nodes().withName(node).get() != null) {
-            directories.remove(new DirectoryHandle(node, name));
+            directories.remove(new NodeDirectoryRef(node, name));
         }
         var deleted = client.persistentVolumes().withName(name).delete();
         return client.persistentVolumes().withName(name).get();

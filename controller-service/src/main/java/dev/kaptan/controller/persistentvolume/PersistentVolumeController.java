@@ -8,7 +8,7 @@ import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
-import dev.kaptan.controller.directory.PerNodeLimiter;
+import dev.kaptan.controller.directory.PerNodeConcurrencyLimiter;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
@@ -40,8 +40,9 @@ public final class PersistentVolumeController implements ControlLoop {
     private final ControllerContext context;
     private final VolumeBindingLister view;
     private final DirectoryProvisioner directories;
-    private final VolumeBindingExecutor executor;
-    private final PerNodeLimiter nodeLimiter = new PerNodeLimiter(MAX_CALLS_PER_NODE);
+    private final VolumeSyncStepExecutor executor;
+    private final PerNodeConcurrencyLimiter nodeLimiter =
+            new PerNodeConcurrencyLimiter(MAX_CALLS_PER_NODE);
     private final Controller<SyncKey> binder;
     private final Controller<SyncKey> provisioner;
 
@@ -63,7 +64,7 @@ public final class PersistentVolumeController implements ControlLoop {
                                 context.informers().of(Node.class).store()),
                         context.informers().of(Node.class).store(),
                         context.events());
-        executor = new VolumeBindingExecutor(client, directories, context.events());
+        executor = new VolumeSyncStepExecutor(client, directories, context.events());
         binder = context.controllers().controller("persistent_volume", BINDERS, this::bind);
         provisioner =
                 context.controllers()
@@ -143,7 +144,7 @@ public final class PersistentVolumeController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    private @Nullable Duration executeWithNodeLimit(VolumeBindingStep step)
+    private @Nullable Duration executeWithNodeLimit(VolumeSyncStep step)
             throws InterruptedException {
         var node = directories.nodeOf(step);
         if (!nodeLimiter.tryAcquire(node)) {
@@ -156,7 +157,7 @@ public final class PersistentVolumeController implements ControlLoop {
         }
     }
 
-    private List<VolumeBindingStep> plan(SyncKey key) {
+    private List<VolumeSyncStep> plan(SyncKey key) {
         if (key.claim() != null) {
             var claim = view.claim(key.claim());
             return claim == null ? List.of() : PvcBindingPlanner.plan(view.of(claim));

@@ -25,9 +25,9 @@ final class PersistentVolumePlanner {
     /**
      * @param claim the claim in the volume's {@code claimRef}; null if it is confirmed deleted
      */
-    static List<VolumeBindingStep> plan(
+    static List<VolumeSyncStep> plan(
             PersistentVolume volume, @Nullable PersistentVolumeClaim claim) {
-        var steps = new ArrayList<VolumeBindingStep>();
+        var steps = new ArrayList<VolumeSyncStep>();
         syncFinalizer(volume, steps);
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || holder.getUid() == null || holder.getUid().isEmpty()) {
@@ -40,53 +40,53 @@ final class PersistentVolumePlanner {
         return steps;
     }
 
-    private static void syncFinalizer(PersistentVolume volume, List<VolumeBindingStep> steps) {
+    private static void syncFinalizer(PersistentVolume volume, List<VolumeSyncStep> steps) {
         boolean desired = hasDeletePolicy(volume);
         boolean changes =
                 hasProvisionerFinalizer(volume)
                         ? !desired
                         : desired && !OwnerReferences.isTerminating(volume);
         if (isDirectory(volume) && changes) {
-            steps.add(new VolumeBindingStep.SetProvisionerFinalizer(volume, desired));
+            steps.add(new VolumeSyncStep.SetProvisionerFinalizer(volume, desired));
         }
     }
 
-    private static void syncUnclaimed(PersistentVolume volume, List<VolumeBindingStep> steps) {
+    private static void syncUnclaimed(PersistentVolume volume, List<VolumeSyncStep> steps) {
         if (OwnerReferences.isTerminating(volume)) {
             if (isDirectory(volume) && hasDeletePolicy(volume)) {
-                steps.add(new VolumeBindingStep.DeleteVolume(volume));
+                steps.add(new VolumeSyncStep.DeleteVolume(volume));
             }
         } else if (!phase(volume).equals("Available")) {
-            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Available", ""));
+            steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Available", ""));
         }
     }
 
     private static void syncClaimed(
-            PersistentVolume volume, PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
+            PersistentVolume volume, PersistentVolumeClaim claim, List<VolumeSyncStep> steps) {
         var name = claim.getSpec().getVolumeName();
         if (name == null || name.isEmpty()) {
             return; // the claim's own sync completes the binding
         }
         if (name.equals(volume.getMetadata().getName())) {
             if (!phase(volume).equals("Bound")) {
-                steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Bound", ""));
+                steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Bound", ""));
             }
         } else if (isDirectory(volume) && hasDeletePolicy(volume)) {
             syncReleased(
                     volume, steps); // provisioned for the claim, which was bound to another volume
         } else {
             boolean chosen = StorageClasses.annotation(volume, BOUND_BY_CONTROLLER) != null;
-            steps.add(new VolumeBindingStep.UnbindVolume(volume, chosen));
+            steps.add(new VolumeSyncStep.UnbindVolume(volume, chosen));
         }
     }
 
-    private static void syncReleased(PersistentVolume volume, List<VolumeBindingStep> steps) {
+    private static void syncReleased(PersistentVolume volume, List<VolumeSyncStep> steps) {
         var phase = phase(volume);
         if (!phase.equals("Released") && !phase.equals("Failed")) {
-            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Released", ""));
+            steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Released", ""));
         }
         if (hasDeletePolicy(volume) && isDirectory(volume)) {
-            steps.add(new VolumeBindingStep.DeleteVolume(volume));
+            steps.add(new VolumeSyncStep.DeleteVolume(volume));
         } else if (!phase.equals("Failed")) {
             failUnsupportedReclaim(volume, steps);
         }
@@ -96,19 +96,19 @@ final class PersistentVolumePlanner {
      * Marks the volume Failed if no provisioner can delete it, or if its reclaim policy is Recycle.
      */
     private static void failUnsupportedReclaim(
-            PersistentVolume volume, List<VolumeBindingStep> steps) {
+            PersistentVolume volume, List<VolumeSyncStep> steps) {
         if (hasDeletePolicy(volume)
                 && StorageClasses.annotation(volume, PROVISIONED_BY) == null
                 && volume.getSpec().getCsi() == null) {
             var why =
                     "error getting deleter volume plugin for volume \"%s\": no deletable volume plugin matched"
                             .formatted(volume.getMetadata().getName());
-            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Failed", why));
-            steps.add(new VolumeBindingStep.RecordEvent(volume, true, "VolumeFailedDelete", why));
+            steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Failed", why));
+            steps.add(new VolumeSyncStep.RecordEvent(volume, true, "VolumeFailedDelete", why));
         } else if ("Recycle".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
             var why = "No recycler plugin found for the volume!";
-            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Failed", why));
-            steps.add(new VolumeBindingStep.RecordEvent(volume, true, "VolumeFailedRecycle", why));
+            steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Failed", why));
+            steps.add(new VolumeSyncStep.RecordEvent(volume, true, "VolumeFailedRecycle", why));
         }
     }
 

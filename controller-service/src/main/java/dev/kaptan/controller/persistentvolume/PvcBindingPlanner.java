@@ -26,24 +26,24 @@ final class PvcBindingPlanner {
 
     private PvcBindingPlanner() {}
 
-    static List<VolumeBindingStep> plan(PvcBindingState view) {
+    static List<VolumeSyncStep> plan(PvcBindingState view) {
         boolean filling = DirectoryStorageClass.isBeingPopulated(view.claim());
         if (view.annotation(BIND_COMPLETED) != null) {
             return filling
-                    ? List.of(new VolumeBindingStep.RemovePopulatingFinalizer(view.claim()))
+                    ? List.of(new VolumeSyncStep.RemovePopulatingFinalizer(view.claim()))
                     : syncBound(view);
         }
         if (OwnerReferences.isTerminating(view.claim())) {
             return filling
                     ? List.of(
-                            new VolumeBindingStep.AbandonCopy(
+                            new VolumeSyncStep.AbandonCopy(
                                     view.claim(), view.annotation(SELECTED_NODE)))
                     : List.of();
         }
         return view.volumeName().isEmpty() ? findOrProvision(view) : bindToNamedVolume(view);
     }
 
-    private static List<VolumeBindingStep> syncBound(PvcBindingState view) {
+    private static List<VolumeSyncStep> syncBound(PvcBindingState view) {
         var volume = view.volume();
         if (view.volumeName().isEmpty()) {
             return lost(
@@ -67,19 +67,19 @@ final class PvcBindingPlanner {
                         "Two claims are bound to the same volume, this one is bound incorrectly");
     }
 
-    private static List<VolumeBindingStep> lost(
+    private static List<VolumeSyncStep> lost(
             PersistentVolumeClaim claim, String reason, String message) {
         return phase(claim).equals("Lost")
                 ? List.of()
                 : List.of(
-                        new VolumeBindingStep.SetClaimPhase(claim, "Lost", null),
-                        new VolumeBindingStep.RecordEvent(claim, true, reason, message));
+                        new VolumeSyncStep.SetClaimPhase(claim, "Lost", null),
+                        new VolumeSyncStep.RecordEvent(claim, true, reason, message));
     }
 
-    private static List<VolumeBindingStep> findOrProvision(PvcBindingState view) {
+    private static List<VolumeSyncStep> findOrProvision(PvcBindingState view) {
         if (StorageClasses.of(view.claim()) == null && view.defaultClass() != null) {
             return List.of(
-                    new VolumeBindingStep.SetClass(
+                    new VolumeSyncStep.SetClass(
                             view.claim(), view.defaultClass().getMetadata().getName()));
         }
         boolean delayed = StorageClasses.delaysBinding(view.storageClass());
@@ -96,7 +96,7 @@ final class PvcBindingPlanner {
         return name == null || name.isEmpty()
                 ? pending(
                         view.claim(),
-                        new VolumeBindingStep.RecordEvent(
+                        new VolumeSyncStep.RecordEvent(
                                 view.claim(),
                                 false,
                                 "FailedBinding",
@@ -115,15 +115,15 @@ final class PvcBindingPlanner {
                 && DataSourceResolver.hasDataSource(view.claim());
     }
 
-    private static VolumeBindingStep waiting(PvcBindingState view) {
+    private static VolumeSyncStep waiting(PvcBindingState view) {
         var pods = view.waitingPods();
         return pods.isEmpty()
-                ? new VolumeBindingStep.RecordEvent(
+                ? new VolumeSyncStep.RecordEvent(
                         view.claim(),
                         false,
                         "WaitForFirstConsumer",
                         "waiting for first consumer to be created before binding")
-                : new VolumeBindingStep.RecordEvent(
+                : new VolumeSyncStep.RecordEvent(
                         view.claim(),
                         false,
                         "WaitForPodScheduled",
@@ -132,7 +132,7 @@ final class PvcBindingPlanner {
                                         pods.size() == 1 ? "pod" : "pods", String.join(",", pods)));
     }
 
-    private static List<VolumeBindingStep> provision(PvcBindingState view, String name) {
+    private static List<VolumeSyncStep> provision(PvcBindingState view, String name) {
         var claim = view.claim();
         var storageClass = view.storageClass();
         if (storageClass == null) {
@@ -143,15 +143,15 @@ final class PvcBindingPlanner {
         if (provisioner.startsWith("kubernetes.io/")) {
             return pending(claim, failed(claim, "no volume plugin matched name: " + provisioner));
         }
-        var steps = new ArrayList<VolumeBindingStep>();
+        var steps = new ArrayList<VolumeSyncStep>();
         if (!provisioner.equals(view.annotation(PROVISIONER))) {
-            steps.add(new VolumeBindingStep.AnnotateProvisioner(claim, provisioner));
+            steps.add(new VolumeSyncStep.AnnotateProvisioner(claim, provisioner));
         }
         steps.add(
                 provisioner.equals(DirectoryStorageClass.PROVISIONER)
-                        ? new VolumeBindingStep.Provision(
+                        ? new VolumeSyncStep.Provision(
                                 claim, storageClass, view.annotation(SELECTED_NODE))
-                        : new VolumeBindingStep.RecordEvent(
+                        : new VolumeSyncStep.RecordEvent(
                                 claim, false, "ExternalProvisioning", external(provisioner)));
         return pending(claim, steps);
     }
@@ -163,11 +163,11 @@ final class PvcBindingPlanner {
                 .formatted(provisioner);
     }
 
-    static VolumeBindingStep.RecordEvent failed(PersistentVolumeClaim claim, String message) {
-        return new VolumeBindingStep.RecordEvent(claim, true, "ProvisioningFailed", message);
+    static VolumeSyncStep.RecordEvent failed(PersistentVolumeClaim claim, String message) {
+        return new VolumeSyncStep.RecordEvent(claim, true, "ProvisioningFailed", message);
     }
 
-    private static List<VolumeBindingStep> bindToNamedVolume(PvcBindingState view) {
+    private static List<VolumeSyncStep> bindToNamedVolume(PvcBindingState view) {
         var claim = view.claim();
         var volume = view.volume();
         if (volume == null) {
@@ -180,15 +180,14 @@ final class PvcBindingPlanner {
         if (volume.getSpec().getClaimRef() != null) {
             var message = "volume \"%s\" already bound to a different claim.".formatted(name);
             return pending(
-                    claim,
-                    new VolumeBindingStep.RecordEvent(claim, true, "FailedBinding", message));
+                    claim, new VolumeSyncStep.RecordEvent(claim, true, "FailedBinding", message));
         }
         var mismatch = PersistentVolumeMatcher.mismatch(volume, claim);
         return mismatch == null
                 ? bind(claim, volume)
                 : pending(
                         claim,
-                        new VolumeBindingStep.RecordEvent(
+                        new VolumeSyncStep.RecordEvent(
                                 claim,
                                 true,
                                 "VolumeMismatch",
@@ -196,38 +195,36 @@ final class PvcBindingPlanner {
                                         .formatted(name, mismatch)));
     }
 
-    private static List<VolumeBindingStep> pending(
-            PersistentVolumeClaim claim, VolumeBindingStep step) {
+    private static List<VolumeSyncStep> pending(PersistentVolumeClaim claim, VolumeSyncStep step) {
         return pending(claim, List.of(step));
     }
 
-    private static List<VolumeBindingStep> pending(
-            PersistentVolumeClaim claim, List<VolumeBindingStep> steps) {
+    private static List<VolumeSyncStep> pending(
+            PersistentVolumeClaim claim, List<VolumeSyncStep> steps) {
         if (phase(claim).equals("Pending")) {
             return steps;
         }
         var all = new ArrayList<>(steps);
-        all.addFirst(new VolumeBindingStep.SetClaimPhase(claim, "Pending", null));
+        all.addFirst(new VolumeSyncStep.SetClaimPhase(claim, "Pending", null));
         return all;
     }
 
     /**
      * Sets the volume's claimRef first, because a claim that names a volume never gets another one.
      */
-    private static List<VolumeBindingStep> bind(
-            PersistentVolumeClaim claim, PersistentVolume volume) {
-        var steps = new ArrayList<VolumeBindingStep>();
+    private static List<VolumeSyncStep> bind(PersistentVolumeClaim claim, PersistentVolume volume) {
+        var steps = new ArrayList<VolumeSyncStep>();
         var holder = volume.getSpec().getClaimRef();
         if (holder == null || !claim.getMetadata().getUid().equals(holder.getUid())) {
-            steps.add(new VolumeBindingStep.SetClaimRef(volume, claim));
+            steps.add(new VolumeSyncStep.SetClaimRef(volume, claim));
         }
         if (!PersistentVolumePlanner.phase(volume).equals("Bound")) {
-            steps.add(new VolumeBindingStep.SetVolumePhase(volume, "Bound", ""));
+            steps.add(new VolumeSyncStep.SetVolumePhase(volume, "Bound", ""));
         }
         var name = volume.getMetadata().getName();
         if (!name.equals(claim.getSpec().getVolumeName())
                 || StorageClasses.annotation(claim, BIND_COMPLETED) == null) {
-            steps.add(new VolumeBindingStep.BindClaim(claim, name));
+            steps.add(new VolumeSyncStep.BindClaim(claim, name));
         }
         if (PersistentVolumePlanner.isDirectory(volume)
                 && PersistentVolumeMatcher.requestedBytes(claim)
@@ -235,14 +232,14 @@ final class PvcBindingPlanner {
                         > 0) {
             var requests = claim.getSpec().getResources().getRequests();
             steps.add(
-                    new VolumeBindingStep.ExpandVolume(
+                    new VolumeSyncStep.ExpandVolume(
                             volume, Objects.requireNonNull(requests.get("storage"))));
         } else if (!phase(claim).equals("Bound")
                 || PersistentVolumePlanner.isDirectory(volume) && !showsCapacity(claim, volume)) {
-            steps.add(new VolumeBindingStep.SetClaimPhase(claim, "Bound", volume));
+            steps.add(new VolumeSyncStep.SetClaimPhase(claim, "Bound", volume));
         } else if (volume.getSpec().getCsi() != null && needsExpansion(claim)) {
             steps.add(
-                    new VolumeBindingStep.RecordEvent(
+                    new VolumeSyncStep.RecordEvent(
                             claim,
                             false,
                             "ExternalExpanding",

@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.client.volume.StorageClasses;
-import dev.kaptan.client.volume.VolumeCandidates;
+import dev.kaptan.client.volume.VolumeCandidateIndex;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -28,7 +28,7 @@ final class VolumeBindingLister {
 
     private final Store<PersistentVolumeClaim> claims;
     private final Store<PersistentVolume> volumes;
-    private final VolumeCandidates candidates;
+    private final VolumeCandidateIndex candidates;
     private final Store<StorageClass> classes;
     private final Store<Pod> pods;
 
@@ -41,7 +41,7 @@ final class VolumeBindingLister {
                                         UNBOUND_BY_CLASS, VolumeBindingLister::unboundIndexKeys))
                         .store();
         volumes = informers.of(PersistentVolume.class).store();
-        candidates = new VolumeCandidates(informers.of(PersistentVolume.class));
+        candidates = new VolumeCandidateIndex(informers.of(PersistentVolume.class));
         classes = informers.of(StorageClass.class).store();
         pods = informers.of(Pod.class).index(PodVolumeClaims.index()).store();
     }

@@ -8,9 +8,9 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.loop.ParallelWrites.Result;
+import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,7 +33,7 @@ public final class PodGcController implements ControlLoop {
     private static final Duration BATCH_DELAY = Duration.ofSeconds(5);
 
     private final ControllerContext context;
-    private final PodGcPlanner garbage;
+    private final PodGcPlanner planner;
     private final Informer<Pod> pods;
     private final Informer<Node> nodes;
     private final Controller<String> controller;
@@ -44,7 +44,7 @@ public final class PodGcController implements ControlLoop {
     public PodGcController(int terminatedThreshold, ControllerContext shared) {
         var context = shared.of("pod-garbage-collector");
         this.context = context;
-        garbage = new PodGcPlanner(terminatedThreshold);
+        planner = new PodGcPlanner(terminatedThreshold);
         controller = context.controllers().controller("pod_garbage_collector", 1, this::sweep);
         pods = context.informers().of(Pod.class);
         nodes = context.informers().of(Node.class);
@@ -66,7 +66,7 @@ public final class PodGcController implements ControlLoop {
 
     private void enqueueIfCollectable(Pod pod) {
         var node = PodGcPlanner.node(pod);
-        if (PodState.isFinished(pod)
+        if (PodStatusQueries.isFinished(pod)
                 || (node.isEmpty()
                         ? OwnerReferences.isTerminating(pod)
                         : nodes.store().get(null, node) == null)) {
@@ -80,7 +80,7 @@ public final class PodGcController implements ControlLoop {
                         .map(node -> node.getMetadata().getName())
                         .collect(Collectors.toSet());
         var found =
-                garbage.find(
+                planner.find(
                         List.copyOf(pods.store().list()),
                         names,
                         context.controllers().monotonicClock().instant());
@@ -109,7 +109,7 @@ public final class PodGcController implements ControlLoop {
     }
 
     private Pod failAndDelete(Pod pod) {
-        if (!PodState.isFinished(pod)) {
+        if (!PodStatusQueries.isFinished(pod)) {
             DisruptionTargetCondition.fail(
                     context.client(),
                     pod,

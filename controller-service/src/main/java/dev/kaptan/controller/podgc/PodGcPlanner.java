@@ -1,7 +1,7 @@
 package dev.kaptan.controller.podgc;
 
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -69,7 +69,7 @@ final class PodGcPlanner {
     }
 
     private List<Pod> surplus(List<Pod> pods) {
-        var finished = pods.stream().filter(PodState::isFinished).toList();
+        var finished = pods.stream().filter(PodStatusQueries::isFinished).toList();
         return finished.stream()
                 .sorted(
                         Comparator.comparing(

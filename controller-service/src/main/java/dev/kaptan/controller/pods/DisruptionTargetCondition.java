@@ -62,7 +62,7 @@ public final class DisruptionTargetCondition {
         conditions.add(condition);
         return new PodBuilder(pod)
                 .editOrNewStatus()
-                .withPhase(phase == null ? PodState.phase(pod) : phase)
+                .withPhase(phase == null ? PodStatusQueries.phase(pod) : phase)
                 .withConditions(conditions)
                 .endStatus()
                 .build();

@@ -32,8 +32,8 @@ public final class PodDeletionOrder {
     public static Comparator<Pod> comparator(List<Pod> related, Instant now) {
         var perNode = podsPerNode(related);
         return Comparator.<Pod>comparingInt(pod -> node(pod).isEmpty() ? 0 : 1)
-                .thenComparingInt(pod -> PHASES.indexOf(PodState.phase(pod)))
-                .thenComparingInt(pod -> PodState.isReady(pod) ? 1 : 0)
+                .thenComparingInt(pod -> PHASES.indexOf(PodStatusQueries.phase(pod)))
+                .thenComparingInt(pod -> PodStatusQueries.isReady(pod) ? 1 : 0)
                 .thenComparingInt(PodDeletionOrder::cost)
                 .thenComparing(
                         pod -> perNode.getOrDefault(node(pod), 0L), Comparator.reverseOrder())
@@ -45,7 +45,7 @@ public final class PodDeletionOrder {
 
     private static Map<String, Long> podsPerNode(List<Pod> related) {
         return related.stream()
-                .filter(PodState::isActive)
+                .filter(PodStatusQueries::isActive)
                 .filter(pod -> !node(pod).isEmpty())
                 .collect(Collectors.groupingBy(PodDeletionOrder::node, Collectors.counting()));
     }
@@ -66,7 +66,7 @@ public final class PodDeletionOrder {
     }
 
     private static Duration readyFor(Pod pod, Instant now) {
-        var since = PodState.readySince(pod);
+        var since = PodStatusQueries.readySince(pod);
         return since == null ? Duration.ZERO : Duration.between(since, now);
     }
 

@@ -25,7 +25,7 @@ public final class RejectedPodBackoff {
 
     /** Returns whether a Pod failed before its node started it. */
     public static boolean isRejected(Pod pod) {
-        return PodState.phase(pod).equals("Failed")
+        return PodStatusQueries.phase(pod).equals("Failed")
                 && pod.getStatus().getStartTime() == null
                 && pod.getStatus().getReason() != null;
     }

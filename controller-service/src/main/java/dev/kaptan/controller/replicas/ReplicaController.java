@@ -9,8 +9,8 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.ownership.OwnedPods;
-import dev.kaptan.controller.ownership.OwnedPods.OwnerKind;
+import dev.kaptan.controller.ownership.OwnedPodTracker;
+import dev.kaptan.controller.ownership.OwnedPodTracker.OwnerKind;
 import dev.kaptan.controller.ownership.PodControl;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -34,7 +34,7 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     private final ControllerContext context;
     private final InstantSource clock;
     private final Informer<T> owners;
-    private final OwnedPods<T> pods;
+    private final OwnedPodTracker<T> pods;
     private final Controller<ObjectKey> controller;
 
     /** Creates the ReplicaSet controller. */
@@ -58,7 +58,7 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         controller = context.controllers().controller(name, WORKERS, this::reconcile);
         owners = context.informers().of(kind.type()).index(CacheIndex.byController());
         pods =
-                new OwnedPods<>(
+                new OwnedPodTracker<>(
                         context,
                         OwnerKind.withDefaults(kind.type(), owner -> kind.view(owner).selector()),
                         controller.queue());
@@ -107,8 +107,8 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
      * Omits the Pods being deleted, so that the status matches its observed generation even if the
      * informer cache is behind.
      */
-    private static List<Pod> withoutDeletedPods(List<Pod> owned, ReplicaStep step) {
-        if (!(step instanceof ReplicaStep.DeletePods(List<Pod> victims))) {
+    private static List<Pod> withoutDeletedPods(List<Pod> owned, ReplicaScalingStep step) {
+        if (!(step instanceof ReplicaScalingStep.DeletePods(List<Pod> victims))) {
             return owned;
         }
         var left = new ArrayList<>(owned);
@@ -116,19 +116,19 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
         return left;
     }
 
-    private @Nullable ReplicaFailure execute(ReplicaOwner owner, ReplicaStep step)
+    private @Nullable ReplicaFailure execute(ReplicaOwner owner, ReplicaScalingStep step)
             throws InterruptedException {
         return switch (step) {
-            case ReplicaStep.CreatePods(int count) -> {
+            case ReplicaScalingStep.CreatePods(int count) -> {
                 var pod = PodControl.podOf(owner.object(), owner.template());
                 var written = pods.writer().create(owner.object(), Collections.nCopies(count, pod));
                 yield ReplicaFailure.of("FailedCreate", written.failure());
             }
-            case ReplicaStep.DeletePods(List<Pod> victims) ->
+            case ReplicaScalingStep.DeletePods(List<Pod> victims) ->
                     ReplicaFailure.of(
                             "FailedDelete",
                             pods.writer().delete(owner.object(), victims).failure());
-            case ReplicaStep.NoAction nothing -> null;
+            case ReplicaScalingStep.NoAction nothing -> null;
         };
     }
 

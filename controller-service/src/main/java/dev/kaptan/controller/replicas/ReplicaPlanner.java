@@ -4,7 +4,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.Condition;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.controller.pods.PodDeletionOrder;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.pods.RejectedPodBackoff;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -33,22 +33,23 @@ final class ReplicaPlanner {
      * @param related the Pods of the owner and its sibling ReplicaSets, used to keep a Deployment
      *     spread across nodes
      */
-    static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
+    static ReplicaScalingStep plan(
+            ReplicaOwner owner, List<Pod> owned, List<Pod> related, Instant now) {
         if (owner.terminating()) {
-            return new ReplicaStep.NoAction();
+            return new ReplicaScalingStep.NoAction();
         }
-        var active = owned.stream().filter(PodState::isActive).toList();
+        var active = owned.stream().filter(PodStatusQueries::isActive).toList();
         int missing = owner.replicas() - active.size();
         if (missing == 0) {
-            return new ReplicaStep.NoAction();
+            return new ReplicaScalingStep.NoAction();
         }
         if (missing > 0) {
             return RejectedPodBackoff.remaining(owned, now).isZero()
-                    ? new ReplicaStep.CreatePods(Math.min(missing, BURST))
-                    : new ReplicaStep.NoAction();
+                    ? new ReplicaScalingStep.CreatePods(Math.min(missing, BURST))
+                    : new ReplicaScalingStep.NoAction();
         }
         var ranking = PodDeletionOrder.comparator(related, now);
-        return new ReplicaStep.DeletePods(
+        return new ReplicaScalingStep.DeletePods(
                 active.stream().sorted(ranking).limit(Math.min(-missing, BURST)).toList());
     }
 
@@ -59,7 +60,7 @@ final class ReplicaPlanner {
      */
     static ReplicaStatus status(
             ReplicaOwner owner, List<Pod> owned, @Nullable ReplicaFailure failure, Instant now) {
-        var active = owned.stream().filter(PodState::isActive).toList();
+        var active = owned.stream().filter(PodStatusQueries::isActive).toList();
         var labels =
                 new LabelSelectorBuilder()
                         .withMatchLabels(owner.template().getMetadata().getLabels())
@@ -67,9 +68,15 @@ final class ReplicaPlanner {
         return new ReplicaStatus(
                 active.size(),
                 count(active, pod -> LabelSelectors.matches(labels, pod.getMetadata().getLabels())),
-                count(active, PodState::isReady),
-                count(active, pod -> PodState.isAvailable(pod, owner.minReadySeconds(), now)),
-                count(owned, pod -> !PodState.isActive(pod) && !PodState.isFinished(pod)),
+                count(active, PodStatusQueries::isReady),
+                count(
+                        active,
+                        pod -> PodStatusQueries.isAvailable(pod, owner.minReadySeconds(), now)),
+                count(
+                        owned,
+                        pod ->
+                                !PodStatusQueries.isActive(pod)
+                                        && !PodStatusQueries.isFinished(pod)),
                 owner.generation(),
                 conditions(owner.status().conditions(), failure, now));
     }
@@ -102,6 +109,6 @@ final class ReplicaPlanner {
 
     /** Returns the time until the next ready Pod becomes available, or null if none is waiting. */
     static @Nullable Duration untilAvailable(ReplicaOwner owner, List<Pod> owned, Instant now) {
-        return PodState.untilAvailable(owned, owner.minReadySeconds(), now);
+        return PodStatusQueries.untilAvailable(owned, owner.minReadySeconds(), now);
     }
 }

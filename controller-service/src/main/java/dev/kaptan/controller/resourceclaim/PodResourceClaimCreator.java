@@ -110,7 +110,7 @@ final class PodResourceClaimCreator {
     private @Nullable String findOrCreate(Pod pod, PodResourceClaimEntry entry) {
         var before =
                 claims.byIndex(CacheIndex.CONTROLLER, pod.getMetadata().getUid()).stream()
-                        .filter(claim -> GeneratedResourceClaims.isFor(entry.name(), claim))
+                        .filter(claim -> ResourceClaimFactory.isFor(entry.name(), claim))
                         .filter(claim -> !OwnerReferences.isTerminating(claim))
                         .findFirst();
         if (before.isPresent()) {
@@ -149,7 +149,7 @@ final class PodResourceClaimCreator {
             return null;
         }
         try {
-            var claim = GeneratedResourceClaims.of(pod, entry, template);
+            var claim = ResourceClaimFactory.of(pod, entry, template);
             return context.client().resource(claim).create().getMetadata().getName();
         } catch (KubernetesClientException rejected) {
             fail(pod, entry, "create ResourceClaim : " + FailureMessage.of(rejected));

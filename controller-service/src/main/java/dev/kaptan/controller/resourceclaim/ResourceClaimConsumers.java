@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodResourceClaim;
@@ -118,7 +118,7 @@ final class ResourceClaimConsumers {
     /** Returns whether none of the Pod's containers is running or will ever run. */
     static boolean isPodDone(Pod pod) {
         String node = pod.getSpec().getNodeName();
-        return PodState.isFinished(pod)
+        return PodStatusQueries.isFinished(pod)
                 || (OwnerReferences.isTerminating(pod) && (node == null || node.isEmpty()));
     }
 }

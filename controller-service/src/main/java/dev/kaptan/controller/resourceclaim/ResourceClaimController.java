@@ -10,7 +10,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -96,7 +96,7 @@ public final class ResourceClaimController implements ControlLoop {
 
     private void enqueuePods(List<Pod> using) {
         using.stream()
-                .filter(PodState::isActive)
+                .filter(PodStatusQueries::isActive)
                 .forEach(pod -> podLoop.queue().add(ObjectKey.of(pod)));
     }
 
@@ -114,7 +114,7 @@ public final class ResourceClaimController implements ControlLoop {
 
     private ReconcileResult syncPod(ObjectKey key) {
         var pod = pods.get(key);
-        return pod == null || !PodState.isActive(pod)
+        return pod == null || !PodStatusQueries.isActive(pod)
                 ? ReconcileResult.done()
                 : claimCreator.ensure(pod);
     }

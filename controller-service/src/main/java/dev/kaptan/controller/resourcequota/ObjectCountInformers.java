@@ -30,7 +30,7 @@ final class ObjectCountInformers {
     private final DiscoveryClient discovery;
     private final SharedInformers informers;
     private final InstantSource clock;
-    private final QuotaUsageHandler.UsageListener listener;
+    private final QuotaUsageEventHandler.UsageListener listener;
     private final Map<WatchedResource<?>, Informer<PartialObjectMetadata>> watched =
             new HashMap<>();
     private List<ApiResource> served = List.of();
@@ -43,7 +43,7 @@ final class ObjectCountInformers {
             DiscoveryClient discovery,
             SharedInformers informers,
             InstantSource clock,
-            QuotaUsageHandler.UsageListener listener) {
+            QuotaUsageEventHandler.UsageListener listener) {
         this.discovery = discovery;
         this.informers = informers;
         this.clock = clock;
@@ -85,7 +85,8 @@ final class ObjectCountInformers {
         var informer = informers.of(metadata);
         if (watched.put(metadata, informer) != informer) {
             var evaluator = QuotaEvaluator.of(resource.group(), resource.plural());
-            informer.handle(new QuotaUsageHandler<>(evaluator, (before, after) -> false, listener));
+            informer.handle(
+                    new QuotaUsageEventHandler<>(evaluator, (before, after) -> false, listener));
         }
         return informer;
     }

@@ -12,7 +12,7 @@ import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -45,7 +45,7 @@ public final class ResourceQuotaController implements ControlLoop {
 
     private final ControllerContext context;
     private final QuotaJsonConverter jsonConverter;
-    private final UsageCalculator calculator;
+    private final QuotaUsageCalculator calculator;
     private final Informer<ResourceQuota> quotas;
     private final Controller<ObjectKey> controller;
     private final Map<ObjectKey, PendingQuotaCharges> charges = new ConcurrentHashMap<>();
@@ -57,7 +57,7 @@ public final class ResourceQuotaController implements ControlLoop {
         controller = context.controllers().controller("resource_quota", WORKERS, this::reconcile);
         quotas = context.informers().of(ResourceQuota.class);
         calculator =
-                new UsageCalculator(
+                new QuotaUsageCalculator(
                         jsonConverter,
                         new ObjectCountInformers(
                                 new DiscoveryClient(new DynamicClient(context.client())),
@@ -82,15 +82,18 @@ public final class ResourceQuotaController implements ControlLoop {
     }
 
     private <T extends HasMetadata> void measure(
-            String group, String plural, Class<T> type, QuotaUsageHandler.UpdateFilter<T> change) {
+            String group,
+            String plural,
+            Class<T> type,
+            QuotaUsageEventHandler.UpdateFilter<T> change) {
         var informer = context.informers().of(type);
         var evaluator = QuotaEvaluator.of(group, plural);
-        informer.handle(new QuotaUsageHandler<>(evaluator, change, new ObjectListener()));
+        informer.handle(new QuotaUsageEventHandler<>(evaluator, change, new ObjectListener()));
         calculator.register(evaluator, informer);
     }
 
     private static boolean changed(Pod before, Pod after) {
-        return PodState.isFinished(before) != PodState.isFinished(after)
+        return PodStatusQueries.isFinished(before) != PodStatusQueries.isFinished(after)
                 || !Objects.equals(
                         before.getSpec().getActiveDeadlineSeconds(),
                         after.getSpec().getActiveDeadlineSeconds())
@@ -166,7 +169,7 @@ public final class ResourceQuotaController implements ControlLoop {
         return charges.computeIfAbsent(key, absent -> new PendingQuotaCharges());
     }
 
-    private final class ObjectListener implements QuotaUsageHandler.UsageListener {
+    private final class ObjectListener implements QuotaUsageEventHandler.UsageListener {
 
         @Override
         public void onAdded(QuotaEvaluator evaluator, HasMetadata object) {

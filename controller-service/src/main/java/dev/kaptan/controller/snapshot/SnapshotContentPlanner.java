@@ -22,9 +22,9 @@ final class SnapshotContentPlanner {
         }
         var finalizers = content.object().getMetadata().getFinalizers();
         if (!content.snapshotUid().isEmpty()
-                && !finalizers.contains(SnapshotApi.CONTENT_FINALIZER)) {
+                && !finalizers.contains(SnapshotApiConstants.CONTENT_FINALIZER)) {
             var all = new ArrayList<>(finalizers);
-            all.add(SnapshotApi.CONTENT_FINALIZER);
+            all.add(SnapshotApiConstants.CONTENT_FINALIZER);
             return List.of(SnapshotStep.Patch.ofFinalizers(content.object(), all));
         }
         if (content.isReady()) {
@@ -49,7 +49,7 @@ final class SnapshotContentPlanner {
         if (!content.object()
                 .getMetadata()
                 .getFinalizers()
-                .contains(SnapshotApi.CONTENT_FINALIZER)) {
+                .contains(SnapshotApiConstants.CONTENT_FINALIZER)) {
             return List.of();
         }
         return List.of(
@@ -61,7 +61,7 @@ final class SnapshotContentPlanner {
     /** Removes the finalizer of a content whose data has been deleted or is retained. */
     static SnapshotStep.Patch removeFinalizer(SnapshotContentView content) {
         var left = new ArrayList<>(content.object().getMetadata().getFinalizers());
-        left.remove(SnapshotApi.CONTENT_FINALIZER);
+        left.remove(SnapshotApiConstants.CONTENT_FINALIZER);
         return SnapshotStep.Patch.ofFinalizers(content.object(), left);
     }
 }

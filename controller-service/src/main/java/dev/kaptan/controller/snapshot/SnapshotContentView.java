@@ -46,7 +46,7 @@ public record SnapshotContentView(GenericKubernetesResource object) {
     }
 
     boolean isMarkedForDeletion() {
-        return StorageClasses.annotation(object, SnapshotApi.BEING_DELETED) != null;
+        return StorageClasses.annotation(object, SnapshotApiConstants.BEING_DELETED) != null;
     }
 
     /** Returns the creation time in nanoseconds since the epoch, or null. */

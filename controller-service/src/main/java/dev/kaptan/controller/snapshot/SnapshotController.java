@@ -6,10 +6,10 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.BuiltInObjects;
+import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 
@@ -42,7 +42,7 @@ public final class SnapshotController implements ControlLoop {
     }
 
     private final ControllerContext context;
-    private final BundledCrds crds;
+    private final BundledCrdInstaller crds;
     private final DynamicClient client;
     private final SnapshotWriter writer;
     private final SnapshotNodeExecutor nodeExecutor;
@@ -53,7 +53,7 @@ public final class SnapshotController implements ControlLoop {
     public SnapshotController(ControllerContext shared) {
         var context = shared.of("kaptan-snapshot-controller", "snapshot-controller");
         this.context = context;
-        crds = SnapshotApi.crds(context.client());
+        crds = SnapshotApiConstants.crds(context.client());
         client = new DynamicClient(context.client());
         writer = new SnapshotWriter(client, context.events());
         nodeExecutor =
@@ -94,9 +94,10 @@ public final class SnapshotController implements ControlLoop {
             // Retry with backoff, because a CRD is not served yet.
             return ReconcileResult.retry();
         }
-        var classes = context.informers().of(SnapshotApi.resource(SnapshotApi.CLASSES));
+        var classes =
+                context.informers().of(SnapshotApiConstants.resource(SnapshotApiConstants.CLASSES));
         if (objects == null) {
-            BuiltInObjects.afterDeletion(
+            BuiltInObjectRecreator.afterDeletion(
                     classes, CLASS::equals, planner.queue(), new SyncKey.CrdsKey());
             objects =
                     new SnapshotInformers(
@@ -117,19 +118,19 @@ public final class SnapshotController implements ControlLoop {
                 && "true"
                         .equals(
                                 StorageClasses.annotation(
-                                        snapshotClass, SnapshotApi.DEFAULT_CLASS));
+                                        snapshotClass, SnapshotApiConstants.DEFAULT_CLASS));
     }
 
     /** Creates the {@code standard} VolumeSnapshotClass unless it exists. */
     private void ensureClass(boolean asDefault) throws InterruptedException {
-        var classes = SnapshotApi.API + "/" + SnapshotApi.CLASSES;
+        var classes = SnapshotApiConstants.API + "/" + SnapshotApiConstants.CLASSES;
         if (client.get(classes + "/" + CLASS) != null) {
             return;
         }
         var created =
                 Map.of(
                         "apiVersion",
-                        SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
+                        SnapshotApiConstants.GROUP + "/" + SnapshotApiConstants.VERSION,
                         "kind",
                         "VolumeSnapshotClass",
                         "metadata",
@@ -137,12 +138,14 @@ public final class SnapshotController implements ControlLoop {
                                 "name",
                                 CLASS,
                                 "annotations",
-                                asDefault ? Map.of(SnapshotApi.DEFAULT_CLASS, "true") : Map.of()),
+                                asDefault
+                                        ? Map.of(SnapshotApiConstants.DEFAULT_CLASS, "true")
+                                        : Map.of()),
                         "driver",
                         NodeDirectoryClient.DRIVER,
                         "deletionPolicy",
                         "Delete");
-        writer.create(SnapshotApi.CLASSES, created);
+        writer.create(SnapshotApiConstants.CLASSES, created);
     }
 
     private ReconcileResult syncSnapshot(ObjectKey key) throws InterruptedException {
@@ -165,7 +168,7 @@ public final class SnapshotController implements ControlLoop {
      */
     private boolean isContentMissingFromCache(SnapshotSyncState view) throws InterruptedException {
         var snapshot = view.snapshot();
-        var contents = SnapshotApi.API + "/" + SnapshotApi.CONTENTS + "/";
+        var contents = SnapshotApiConstants.API + "/" + SnapshotApiConstants.CONTENTS + "/";
         return view.content() == null
                 && snapshot.preProvisionedContent() == null
                 && snapshot.hasProtectionFinalizer()
@@ -189,9 +192,9 @@ public final class SnapshotController implements ControlLoop {
             switch (step) {
                 case SnapshotStep.Patch patch -> writer.patch(patch);
                 case SnapshotStep.Create(var created) ->
-                        writer.create(SnapshotApi.CONTENTS, created);
+                        writer.create(SnapshotApiConstants.CONTENTS, created);
                 case SnapshotStep.Delete delete -> writer.delete(delete);
-                case SnapshotStep.RecordEvent tell -> writer.recordEvent(tell);
+                case SnapshotStep.RecordEvent eventStep -> writer.recordEvent(eventStep);
                 case SnapshotStep.Retry retry -> reconcileResult = ReconcileResult.retry();
                 case SnapshotStep.NodeStep waiting ->
                         nodes.queue().add(ObjectKey.of(waiting.content().object()));

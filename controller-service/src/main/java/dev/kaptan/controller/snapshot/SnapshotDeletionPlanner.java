@@ -31,7 +31,7 @@ final class SnapshotDeletionPlanner {
                                 "Snapshot is being used to restore a PVC"));
             }
             if (!content.isMarkedForDeletion()) {
-                var mark = Map.of("annotations", Map.of(SnapshotApi.BEING_DELETED, "yes"));
+                var mark = Map.of("annotations", Map.of(SnapshotApiConstants.BEING_DELETED, "yes"));
                 return List.of(
                         new SnapshotStep.Patch(content.object(), false, Map.of("metadata", mark)));
             }
@@ -41,9 +41,9 @@ final class SnapshotDeletionPlanner {
         }
         var steps = new ArrayList<>(releaseClaim(view));
         var left = new ArrayList<>(snapshot.object().getMetadata().getFinalizers());
-        boolean changed = left.remove(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER);
+        boolean changed = left.remove(SnapshotApiConstants.SNAPSHOT_AS_SOURCE_FINALIZER);
         if (content == null || !content.deletesData()) {
-            changed |= left.remove(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
+            changed |= left.remove(SnapshotApiConstants.SNAPSHOT_BOUND_FINALIZER);
         }
         if (changed) {
             steps.add(SnapshotStep.Patch.ofFinalizers(snapshot.object(), left));
@@ -56,11 +56,13 @@ final class SnapshotDeletionPlanner {
         var claim = view.claim();
         if (claim == null
                 || view.claimHasOtherSnapshot()
-                || !claim.getMetadata().getFinalizers().contains(SnapshotApi.PVC_FINALIZER)) {
+                || !claim.getMetadata()
+                        .getFinalizers()
+                        .contains(SnapshotApiConstants.PVC_FINALIZER)) {
             return List.of();
         }
         var left = new ArrayList<>(claim.getMetadata().getFinalizers());
-        left.remove(SnapshotApi.PVC_FINALIZER);
+        left.remove(SnapshotApiConstants.PVC_FINALIZER);
         return List.of(SnapshotStep.Patch.ofFinalizers(claim, left));
     }
 }

@@ -48,13 +48,13 @@ final class SnapshotInformers {
         nodes = new VolumeNodeResolver(informers.of(Node.class).store());
         snapshots =
                 informers
-                        .of(SnapshotApi.resource(SnapshotApi.SNAPSHOTS))
+                        .of(SnapshotApiConstants.resource(SnapshotApiConstants.SNAPSHOTS))
                         .handle(
                                 InformerEventHandler.onAny(
                                         each -> enqueueSnapshot.accept(ObjectKey.of(each))));
         contents =
                 informers
-                        .of(SnapshotApi.resource(SnapshotApi.CONTENTS))
+                        .of(SnapshotApiConstants.resource(SnapshotApiConstants.CONTENTS))
                         .handle(
                                 InformerEventHandler.onAny(each -> {
                                     enqueueContent.accept(ObjectKey.of(each));
@@ -72,7 +72,7 @@ final class SnapshotInformers {
         if (known == null) {
             known =
                     informers
-                            .of(SnapshotApi.resource(SnapshotApi.CLASSES))
+                            .of(SnapshotApiConstants.resource(SnapshotApiConstants.CLASSES))
                             .handle(InformerEventHandler.onAny(each -> enqueueAll()));
             classes = known;
             var claimed =

@@ -5,9 +5,9 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.volume.PersistentVolumeMatcher;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.directory.DirectoryHandle;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
-import dev.kaptan.controller.directory.PerNodeLimiter;
+import dev.kaptan.controller.directory.NodeDirectoryRef;
+import dev.kaptan.controller.directory.PerNodeConcurrencyLimiter;
 import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -42,7 +42,8 @@ final class SnapshotNodeExecutor {
     private final Store<Node> nodes;
     private final Store<PersistentVolume> volumes;
     private final InstantSource clock;
-    private final PerNodeLimiter nodeLimiter = new PerNodeLimiter(MAX_CALLS_PER_NODE);
+    private final PerNodeConcurrencyLimiter nodeLimiter =
+            new PerNodeConcurrencyLimiter(MAX_CALLS_PER_NODE);
 
     SnapshotNodeExecutor(
             NodeDirectoryClient directories,
@@ -89,9 +90,9 @@ final class SnapshotNodeExecutor {
             if (DynamicClient.isConflict(failure)) {
                 throw failure; // the informer cache was stale
             }
-            var message = what + ": " + SnapshotErrors.quoted(reason(failure));
+            var message = what + ": " + SnapshotErrorPlanner.quoted(reason(failure));
             var now = clock.instant();
-            if (SnapshotErrors.shouldReplace(message, content.error(), now)) {
+            if (SnapshotErrorPlanner.shouldReplace(message, content.error(), now)) {
                 var shown = Map.of("message", message, "time", ApiTimestamps.seconds(now));
                 status(content, Map.of("readyToUse", false, "error", shown));
                 writer.recordEvent(
@@ -114,7 +115,7 @@ final class SnapshotNodeExecutor {
     }
 
     private ReconcileResult take(SnapshotContentView content) throws InterruptedException {
-        var volume = DirectoryHandle.parse(content.volume());
+        var volume = NodeDirectoryRef.parse(content.volume());
         requireNode(volume);
         return withNodeLimit(
                 volume.node(),
@@ -138,13 +139,13 @@ final class SnapshotNodeExecutor {
     }
 
     /** Returns the handle of the snapshot's directory, named {@code snapshot-UID} as upstream. */
-    private static DirectoryHandle snapshotHandle(
-            SnapshotContentView content, DirectoryHandle volume) {
-        return new DirectoryHandle(volume.node(), "snapshot-" + content.snapshotUid());
+    private static NodeDirectoryRef snapshotHandle(
+            SnapshotContentView content, NodeDirectoryRef volume) {
+        return new NodeDirectoryRef(volume.node(), "snapshot-" + content.snapshotUid());
     }
 
     private ReconcileResult find(SnapshotContentView content) throws InterruptedException {
-        var snapshot = DirectoryHandle.parse(content.preProvisionedHandle());
+        var snapshot = NodeDirectoryRef.parse(content.preProvisionedHandle());
         requireNode(snapshot);
         return withNodeLimit(
                 snapshot.node(),
@@ -157,7 +158,7 @@ final class SnapshotNodeExecutor {
                 });
     }
 
-    private void requireNode(DirectoryHandle directory) {
+    private void requireNode(NodeDirectoryRef directory) {
         if (nodes.get(null, directory.node()) == null) {
             throw new IllegalStateException(
                     "node %s, which stored %s, no longer exists"
@@ -166,7 +167,7 @@ final class SnapshotNodeExecutor {
     }
 
     private void markReady(
-            SnapshotContentView content, DirectoryHandle snapshot, @Nullable Long size)
+            SnapshotContentView content, NodeDirectoryRef snapshot, @Nullable Long size)
             throws InterruptedException {
         var now = clock.instant();
         var status = new LinkedHashMap<String, @Nullable Object>();
@@ -220,12 +221,12 @@ final class SnapshotNodeExecutor {
     }
 
     /** Returns the snapshot's directory, or null if the content has no valid handle. */
-    private static @Nullable DirectoryHandle directory(SnapshotContentView content) {
+    private static @Nullable NodeDirectoryRef directory(SnapshotContentView content) {
         try {
             return content.volume() == null
-                    ? DirectoryHandle.parse(
+                    ? NodeDirectoryRef.parse(
                             Objects.requireNonNullElse(content.preProvisionedHandle(), ""))
-                    : snapshotHandle(content, DirectoryHandle.parse(content.volume()));
+                    : snapshotHandle(content, NodeDirectoryRef.parse(content.volume()));
         } catch (IllegalArgumentException malformed) {
             return null;
         }

@@ -3,8 +3,8 @@ package dev.kaptan.controller.snapshot;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.directory.DirectoryHandle;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
+import dev.kaptan.controller.directory.NodeDirectoryRef;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
@@ -38,13 +38,13 @@ final class SnapshotPlanner {
         if (content == null && view.snapshot().boundContent() != null) {
             // Do not recreate the content: it would capture the volume's current data, not the
             // original.
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
         if (view.snapshot().isReady() && content != null) {
             return content.isBoundTo(view.snapshot())
                     ? SnapshotDeletionPlanner.releaseClaim(view)
-                    : SnapshotErrors.of(
+                    : SnapshotErrorPlanner.of(
                             view,
                             "SnapshotMisbound",
                             "VolumeSnapshotContent is not bound to the VolumeSnapshot correctly");
@@ -61,15 +61,15 @@ final class SnapshotPlanner {
     private static List<SnapshotStep> addFinalizers(SnapshotSyncState view) {
         var object = view.snapshot().object();
         var finalizers = new ArrayList<>(object.getMetadata().getFinalizers());
-        if (!finalizers.contains(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER)) {
-            finalizers.add(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER);
+        if (!finalizers.contains(SnapshotApiConstants.SNAPSHOT_AS_SOURCE_FINALIZER)) {
+            finalizers.add(SnapshotApiConstants.SNAPSHOT_AS_SOURCE_FINALIZER);
         }
         var content = view.content();
         if (content != null
                 && content.deletesData()
                 && content.isFor(view.snapshot())
-                && !finalizers.contains(SnapshotApi.SNAPSHOT_BOUND_FINALIZER)) {
-            finalizers.add(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
+                && !finalizers.contains(SnapshotApiConstants.SNAPSHOT_BOUND_FINALIZER)) {
+            finalizers.add(SnapshotApiConstants.SNAPSHOT_BOUND_FINALIZER);
         }
         return finalizers.size() == object.getMetadata().getFinalizers().size()
                 ? List.of()
@@ -81,11 +81,11 @@ final class SnapshotPlanner {
         var snapshot = view.snapshot();
         var content = view.content();
         if (content == null) {
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
         if (content.preProvisionedHandle() == null) {
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view,
                     "SnapshotContentMismatch",
                     "VolumeSnapshotContent is dynamically provisioned while expecting a"
@@ -107,7 +107,7 @@ final class SnapshotPlanner {
 
     private static List<SnapshotStep> misbound(
             SnapshotSyncState view, SnapshotContentView content) {
-        return SnapshotErrors.of(
+        return SnapshotErrorPlanner.of(
                 view,
                 "SnapshotContentMisbound",
                 "VolumeSnapshotContent [%s] is bound to a different snapshot"
@@ -137,18 +137,18 @@ final class SnapshotPlanner {
         }
         var named = view.namedClass();
         if (named == null) {
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view,
                     "GetSnapshotClassFailed",
                     "Failed to get snapshot class with error volumesnapshotclass.%s \"%s\" not found"
-                            .formatted(SnapshotApi.GROUP, view.snapshot().className()));
+                            .formatted(SnapshotApiConstants.GROUP, view.snapshot().className()));
         }
         return createContent(view, named);
     }
 
     private static List<SnapshotStep> defaultClass(SnapshotSyncState view) {
         var defaults = view.defaultClasses();
-        var problem = SnapshotErrors.ofClaim(view);
+        var problem = SnapshotErrorPlanner.ofClaim(view);
         if (problem == null && defaults.size() != 1) {
             problem =
                     defaults.isEmpty()
@@ -156,7 +156,7 @@ final class SnapshotPlanner {
                             : defaults.size() + " default snapshot classes were found";
         }
         if (problem != null) {
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view,
                     "SetDefaultSnapshotClassFailed",
                     "Failed to set default snapshot class with error " + problem);
@@ -172,22 +172,22 @@ final class SnapshotPlanner {
     /** Plans to add the source claim's finalizer, and then to create the VolumeSnapshotContent. */
     private static List<SnapshotStep> createContent(
             SnapshotSyncState view, GenericKubernetesResource snapshotClass) {
-        var problem = SnapshotErrors.ofCreation(view);
+        var problem = SnapshotErrorPlanner.ofCreation(view);
         var claim = view.claim();
         var volume = view.volume();
         var node = view.node();
         if (problem != null || claim == null || volume == null || node == null) {
-            return SnapshotErrors.of(
+            return SnapshotErrorPlanner.of(
                     view,
                     "SnapshotContentCreationFailed",
                     "Failed to create snapshot content with error " + problem);
         }
-        if (!claim.getMetadata().getFinalizers().contains(SnapshotApi.PVC_FINALIZER)) {
+        if (!claim.getMetadata().getFinalizers().contains(SnapshotApiConstants.PVC_FINALIZER)) {
             var finalizers = new ArrayList<>(claim.getMetadata().getFinalizers());
-            finalizers.add(SnapshotApi.PVC_FINALIZER);
+            finalizers.add(SnapshotApiConstants.PVC_FINALIZER);
             return List.of(SnapshotStep.Patch.ofFinalizers(claim, finalizers));
         }
-        var handle = new DirectoryHandle(node, volume.getMetadata().getName());
+        var handle = new NodeDirectoryRef(node, volume.getMetadata().getName());
         return List.of(
                 new SnapshotStep.Create(content(view.snapshot(), snapshotClass, handle)),
                 new SnapshotStep.RecordEvent(
@@ -201,10 +201,10 @@ final class SnapshotPlanner {
     private static Map<String, Object> content(
             VolumeSnapshotView snapshot,
             GenericKubernetesResource snapshotClass,
-            DirectoryHandle volume) {
+            NodeDirectoryRef volume) {
         return Map.of(
                 "apiVersion",
-                SnapshotApi.GROUP + "/" + SnapshotApi.VERSION,
+                SnapshotApiConstants.GROUP + "/" + SnapshotApiConstants.VERSION,
                 "kind",
                 "VolumeSnapshotContent",
                 "metadata",
@@ -212,7 +212,7 @@ final class SnapshotPlanner {
                         "name",
                         snapshot.contentName(),
                         "finalizers",
-                        List.of(SnapshotApi.CONTENT_FINALIZER)),
+                        List.of(SnapshotApiConstants.CONTENT_FINALIZER)),
                 "spec",
                 Map.of(
                         "deletionPolicy",

@@ -52,7 +52,10 @@ record SnapshotSyncState(
         return classes.stream()
                 .filter(SnapshotSyncState::isOurs)
                 .filter(each ->
-                        "true".equals(StorageClasses.annotation(each, SnapshotApi.DEFAULT_CLASS)))
+                        "true"
+                                .equals(
+                                        StorageClasses.annotation(
+                                                each, SnapshotApiConstants.DEFAULT_CLASS)))
                 .toList();
     }
 

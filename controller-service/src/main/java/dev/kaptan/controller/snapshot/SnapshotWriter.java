@@ -43,7 +43,8 @@ final class SnapshotWriter {
     void create(String plural, Map<String, ?> object) throws InterruptedException {
         try {
             var created =
-                    client.exchange("POST", SnapshotApi.API + "/" + plural, client.json(object));
+                    client.exchange(
+                            "POST", SnapshotApiConstants.API + "/" + plural, client.json(object));
         } catch (KubernetesClientException rejected) {
             if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw rejected;
@@ -85,6 +86,6 @@ final class SnapshotWriter {
         }
         var plural = object.getKind().toLowerCase(Locale.ROOT) + "s";
         var folder = meta.getNamespace() == null ? "" : "/namespaces/" + meta.getNamespace();
-        return SnapshotApi.API + folder + "/" + plural + "/" + meta.getName();
+        return SnapshotApiConstants.API + folder + "/" + plural + "/" + meta.getName();
     }
 }

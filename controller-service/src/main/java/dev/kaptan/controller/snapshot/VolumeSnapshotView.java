@@ -63,7 +63,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
     /** Returns whether the snapshot has a finalizer that this controller must remove. */
     boolean hasProtectionFinalizer() {
         var finalizers = object.getMetadata().getFinalizers();
-        return finalizers.contains(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER)
-                || finalizers.contains(SnapshotApi.SNAPSHOT_BOUND_FINALIZER);
+        return finalizers.contains(SnapshotApiConstants.SNAPSHOT_AS_SOURCE_FINALIZER)
+                || finalizers.contains(SnapshotApiConstants.SNAPSHOT_BOUND_FINALIZER);
     }
 }

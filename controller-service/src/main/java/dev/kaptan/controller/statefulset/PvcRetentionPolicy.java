@@ -24,7 +24,7 @@ final class PvcRetentionPolicy {
      * Returns the owner references that a Pod's claim should have; unrelated references are kept.
      */
     static List<OwnerReference> references(
-            StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim claim) {
+            StatefulSetSyncState state, Pod pod, PersistentVolumeClaim claim) {
         var references = new ArrayList<OwnerReference>();
         for (var reference : claim.getMetadata().getOwnerReferences()) {
             var uid = reference.getUid();
@@ -42,7 +42,7 @@ final class PvcRetentionPolicy {
         return references;
     }
 
-    private static @Nullable HasMetadata owner(StatefulSetSnapshot state, Pod pod) {
+    private static @Nullable HasMetadata owner(StatefulSetSyncState state, Pod pod) {
         var policy = state.spec().getPersistentVolumeClaimRetentionPolicy();
         boolean scaledAway = !state.isInRange(PodOrdinal.of(state.set(), pod));
         if (scaledAway && deletes(policy, true)) {

@@ -9,7 +9,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.ownership.OwnedPods;
+import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.RejectedPodBackoff;
@@ -37,7 +37,7 @@ public final class StatefulSetController implements ControlLoop {
 
     private final ControllerContext context;
     private final Informer<StatefulSet> sets;
-    private final OwnedPods<StatefulSet> pods;
+    private final OwnedPodTracker<StatefulSet> pods;
     private final ControllerRevisionHistory history;
     private final StatefulSetPvcControl claims;
     private final FailedPodBackoff rejectedPodBackoff = new FailedPodBackoff();
@@ -51,9 +51,9 @@ public final class StatefulSetController implements ControlLoop {
         history = new ControllerRevisionHistory(context);
         claims = new StatefulSetPvcControl(context);
         pods =
-                new OwnedPods<>(
+                new OwnedPodTracker<>(
                         context,
-                        new OwnedPods.OwnerKind<>(
+                        new OwnedPodTracker.OwnerKind<>(
                                 StatefulSet.class,
                                 set -> set.getSpec().getSelector(),
                                 null,
@@ -104,7 +104,7 @@ public final class StatefulSetController implements ControlLoop {
                         .findFirst()
                         .orElse(update);
         var state =
-                new StatefulSetSnapshot(
+                new StatefulSetSyncState(
                         set, owned, name(current), name(update), context.clock().instant());
         var plan = withBackoff(StatefulSetPlanner.plan(state), state);
         var status = plan.status();
@@ -120,7 +120,7 @@ public final class StatefulSetController implements ControlLoop {
         history.truncate(
                 known,
                 liveRevisions(state),
-                StatefulSetSnapshot.orDefault(set.getSpec().getRevisionHistoryLimit(), 10));
+                StatefulSetSyncState.orDefault(set.getSpec().getRevisionHistoryLimit(), 10));
         if (writeResult.failure() != null) {
             throw writeResult.failure();
         }
@@ -130,7 +130,7 @@ public final class StatefulSetController implements ControlLoop {
     }
 
     /** Applies exponential backoff to the replacement of Pods that their node rejected. */
-    private StatefulSetPlan withBackoff(StatefulSetPlan plan, StatefulSetSnapshot state) {
+    private StatefulSetPlan withBackoff(StatefulSetPlan plan, StatefulSetSyncState state) {
         var delete = new ArrayList<Pod>();
         var wait = plan.requeueAfter();
         for (var pod : plan.delete()) {
@@ -152,14 +152,14 @@ public final class StatefulSetController implements ControlLoop {
         return revision.getMetadata().getName();
     }
 
-    private static Set<String> liveRevisions(StatefulSetSnapshot state) {
+    private static Set<String> liveRevisions(StatefulSetSyncState state) {
         var live = new HashSet<String>(List.of(state.current(), state.update()));
-        state.pods().forEach(pod -> live.add(StatefulSetSnapshot.revision(pod)));
+        state.pods().forEach(pod -> live.add(StatefulSetSyncState.revision(pod)));
         return live;
     }
 
     private PodWriteResult execute(
-            StatefulSetSnapshot state, StatefulSetPlan plan, ControllerRevision current)
+            StatefulSetSyncState state, StatefulSetPlan plan, ControllerRevision current)
             throws InterruptedException {
         var set = state.set();
         claims.applyRetentionPolicy(state);

@@ -2,7 +2,7 @@ package dev.kaptan.controller.statefulset;
 
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.pods.IntOrPercent;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -22,7 +22,7 @@ final class StatefulSetPlanner {
     /** The maximum number of Pods created in one sync; the API accepts any replica count. */
     static final int BURST = 500;
 
-    private final StatefulSetSnapshot state;
+    private final StatefulSetSyncState state;
 
     /** The existing Pods whose ordinal is in range, keyed by ordinal minus the start ordinal. */
     private final Map<Integer, Pod> replicas = new HashMap<>();
@@ -34,7 +34,7 @@ final class StatefulSetPlanner {
     private final List<Integer> create = new ArrayList<>();
     private int currentDeleted;
 
-    private StatefulSetPlanner(StatefulSetSnapshot state) {
+    private StatefulSetPlanner(StatefulSetSyncState state) {
         this.state = state;
         condemned = new ArrayList<>();
         for (var pod : state.pods()) {
@@ -49,7 +49,7 @@ final class StatefulSetPlanner {
                 Comparator.comparingInt((Pod pod) -> PodOrdinal.of(state.set(), pod)).reversed());
     }
 
-    static StatefulSetPlan plan(StatefulSetSnapshot state) {
+    static StatefulSetPlan plan(StatefulSetSyncState state) {
         var planner = new StatefulSetPlanner(state);
         if (!OwnerReferences.isTerminating(state.set())
                 && planner.createMissing()
@@ -61,9 +61,9 @@ final class StatefulSetPlanner {
                 planner.delete,
                 planner.create,
                 StatefulSetStatusCalculator.of(state, planner.currentDeleted),
-                PodState.untilAvailable(
+                PodStatusQueries.untilAvailable(
                         state.pods(),
-                        StatefulSetSnapshot.orDefault(state.spec().getMinReadySeconds(), 0),
+                        StatefulSetSyncState.orDefault(state.spec().getMinReadySeconds(), 0),
                         state.now()));
     }
 
@@ -76,7 +76,7 @@ final class StatefulSetPlanner {
             var pod = replicas.get(i);
             if (pod == null) {
                 create.add(state.startOrdinal() + i);
-            } else if (PodState.isFinished(pod) && !OwnerReferences.isTerminating(pod)) {
+            } else if (PodStatusQueries.isFinished(pod) && !OwnerReferences.isTerminating(pod)) {
                 // A later sync recreates the Pod, once its name is free.
                 delete.add(pod);
             }
@@ -105,7 +105,7 @@ final class StatefulSetPlanner {
         var highest = condemned.getFirst();
         // Also delete a terminated Pod; upstream would wait forever for it to become healthy.
         boolean mayGo =
-                PodState.isFinished(highest)
+                PodStatusQueries.isFinished(highest)
                         || state.isAvailable(highest)
                         || highest.equals(firstUnhealthy());
         if (!OwnerReferences.isTerminating(highest) && mayGo) {
@@ -164,27 +164,27 @@ final class StatefulSetPlanner {
                         .toList();
         var broken =
                 outdated.stream()
-                        .filter(pod -> !StatefulSetSnapshot.isRunningAndReady(pod))
+                        .filter(pod -> !StatefulSetSyncState.isRunningAndReady(pod))
                         .toList();
         long available = replicas.values().stream().filter(pod -> !isUnavailable(pod)).count();
         long spare = maxUnavailable - (state.replicas() - available);
         broken.stream().limit(Math.max(0, spare + broken.size())).forEach(this::replace);
         outdated.stream()
-                .filter(StatefulSetSnapshot::isRunningAndReady)
+                .filter(StatefulSetSyncState::isRunningAndReady)
                 .limit(Math.max(0, spare))
                 .forEach(this::replace);
     }
 
     private void replace(Pod pod) {
         delete.add(pod);
-        if (StatefulSetSnapshot.revision(pod).equals(state.current())) {
+        if (StatefulSetSyncState.revision(pod).equals(state.current())) {
             currentDeleted++;
         }
     }
 
     private boolean isOutdated(Pod pod) {
-        return !StatefulSetSnapshot.revision(pod).equals(state.update())
+        return !StatefulSetSyncState.revision(pod).equals(state.update())
                 && !OwnerReferences.isTerminating(pod)
-                && !PodState.isFinished(pod);
+                && !PodStatusQueries.isFinished(pod);
     }
 }

@@ -28,7 +28,7 @@ final class StatefulSetPodFactory {
                 .withGenerateName(null)
                 .withName(name)
                 .addToLabels(identity(name, ordinal))
-                .addToLabels(StatefulSetSnapshot.REVISION, revision)
+                .addToLabels(StatefulSetSyncState.REVISION, revision)
                 .endMetadata()
                 .editSpec()
                 .withHostname(name)

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -50,11 +50,11 @@ final class StatefulSetPvcControl {
      * Recreates claims that were deleted while their Pod is pending, which would otherwise wait
      * forever.
      */
-    void recreateMissingClaims(StatefulSetSnapshot state) {
+    void recreateMissingClaims(StatefulSetSyncState state) {
         for (var pod : state.pods()) {
             int ordinal = PodOrdinal.of(state.set(), pod);
             if (state.isInRange(ordinal)
-                    && PodState.phase(pod).equals("Pending")
+                    && PodStatusQueries.phase(pod).equals("Pending")
                     && !OwnerReferences.isTerminating(pod)) {
                 ensureClaims(state.set(), ordinal);
             }
@@ -98,7 +98,7 @@ final class StatefulSetPvcControl {
     }
 
     /** Updates the owner references of all Pods' claims to match the retention policy. */
-    void applyRetentionPolicy(StatefulSetSnapshot state) {
+    void applyRetentionPolicy(StatefulSetSyncState state) {
         for (var pod : state.pods()) {
             for (var template : state.spec().getVolumeClaimTemplates()) {
                 applyRetentionPolicy(state, pod, template);
@@ -107,7 +107,7 @@ final class StatefulSetPvcControl {
     }
 
     private void applyRetentionPolicy(
-            StatefulSetSnapshot state, Pod pod, PersistentVolumeClaim template) {
+            StatefulSetSyncState state, Pod pod, PersistentVolumeClaim template) {
         var name =
                 StatefulSetPodFactory.claimName(
                         state.set(), template, PodOrdinal.of(state.set(), pod));

@@ -20,15 +20,15 @@ final class StatefulSetStatusCalculator {
      *
      * @param currentDeleted how many Pods of the current revision this sync deletes for the rollout
      */
-    static StatefulSetStatus of(StatefulSetSnapshot state, int currentDeleted) {
+    static StatefulSetStatus of(StatefulSetSyncState state, int currentDeleted) {
         var before = state.set().getStatus();
         var pods = state.pods();
         var staying = pods.stream().filter(pod -> !OwnerReferences.isTerminating(pod)).toList();
         int current =
-                count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.current()));
+                count(staying, pod -> StatefulSetSyncState.revision(pod).equals(state.current()));
         int updated =
-                count(staying, pod -> StatefulSetSnapshot.revision(pod).equals(state.update()));
-        int ready = count(pods, StatefulSetSnapshot::isRunningAndReady);
+                count(staying, pod -> StatefulSetSyncState.revision(pod).equals(state.update()));
+        int ready = count(pods, StatefulSetSyncState::isRunningAndReady);
         boolean done =
                 !state.onDelete()
                         && updated == state.replicas()

@@ -35,7 +35,8 @@ class UpstreamAggregationTest {
                                                                             role,
                                                                             ClusterRole.class))
                                                             .toList();
-                                    var rules = AggregatedRules.of(roles.getFirst(), roles);
+                                    var rules =
+                                            AggregatedRulesCalculator.of(roles.getFirst(), roles);
                                     if (row.get("answer") instanceof Map<?, ?> response) {
                                         var expected =
                                                 response.get("rules") == null

@@ -49,7 +49,8 @@ class AutoscalerScenariosTest {
                 new FakeMetricsClient(Map.of("externalMetrics", Map.of("q", List.of(queued))), now);
         var target = new ScaleTarget(replicas, replicas, "", List.of());
         var decision =
-                AutoscalerPlanner.plan(spec, "n", target, source, history, new SyncTime(now, now));
+                AutoscalerPlanner.plan(
+                        spec, "n", target, source, history, new WallAndMonotonicTime(now, now));
         history = decision.history();
         replicas = decision.replicas();
         return replicas;

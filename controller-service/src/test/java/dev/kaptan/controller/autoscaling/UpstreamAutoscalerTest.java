@@ -49,7 +49,12 @@ class UpstreamAutoscalerTest {
             var target = new ScaleTarget(replicas, present, "", metrics.pods);
             var decision =
                     AutoscalerPlanner.plan(
-                            spec, "n", target, metrics, history, new SyncTime(now, now));
+                            spec,
+                            "n",
+                            target,
+                            metrics,
+                            history,
+                            new WallAndMonotonicTime(now, now));
             history = decision.history();
             replicas = decision.replicas();
             check(decision, (Map<String, Object>) step.get("result"), step.toString());

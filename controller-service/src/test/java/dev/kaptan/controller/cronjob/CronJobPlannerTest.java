@@ -156,7 +156,7 @@ class CronJobPlannerTest {
         jobs.removeAll(plan.delete());
         var status = plan.status();
         if (plan.run() != null) {
-            var name = ScheduledJobs.name(cronJob, plan.run());
+            var name = ScheduledJobFactory.name(cronJob, plan.run());
             jobs.add(
                     new JobBuilder()
                             .withNewMetadata()

@@ -3,7 +3,7 @@ package dev.kaptan.controller.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,7 +32,9 @@ class StaleDisruptionControllerTest {
                     },
                     "False"::equals);
 
-            var reset = PodState.condition(pod(cluster, "stays"), DisruptionTargetCondition.TYPE);
+            var reset =
+                    PodStatusQueries.condition(
+                            pod(cluster, "stays"), DisruptionTargetCondition.TYPE);
             assertThat(Instant.parse(reset.getLastTransitionTime()))
                     .isAfterOrEqualTo(START.plus(Duration.ofMinutes(2)));
             assertThat(status(cluster, "deleted")).isEqualTo("True");
@@ -59,6 +61,7 @@ class StaleDisruptionControllerTest {
     }
 
     private static String status(SimulatedCluster cluster, String name) {
-        return PodState.condition(pod(cluster, name), DisruptionTargetCondition.TYPE).getStatus();
+        return PodStatusQueries.condition(pod(cluster, name), DisruptionTargetCondition.TYPE)
+                .getStatus();
     }
 }

@@ -62,8 +62,8 @@ class ManagedEndpointSlicesTest {
                                         .v1()
                                         .endpointSlices()
                                         .inNamespace("default")
-                                        .withLabel(EndpointSliceTemplate.SERVICE_NAME, service)
-                                        .withLabel(EndpointSliceTemplate.MANAGED_BY, manager)
+                                        .withLabel(EndpointSliceFactory.SERVICE_NAME, service)
+                                        .withLabel(EndpointSliceFactory.MANAGED_BY, manager)
                                         .list()
                                         .getItems(),
                         slices -> slices.size() == 1)
@@ -92,12 +92,12 @@ class ManagedEndpointSlicesTest {
     @Test
     void aDeletedSliceIsReplaced() {
         for (var label :
-                List.of(EndpointSliceTemplate.MANAGED_BY, EndpointSliceTemplate.SERVICE_NAME)) {
-            var created = awaitSlice("web", EndpointSliceTemplate.MANAGER);
+                List.of(EndpointSliceFactory.MANAGED_BY, EndpointSliceFactory.SERVICE_NAME)) {
+            var created = awaitSlice("web", EndpointSliceFactory.MANAGER);
             var mirrored = awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER);
             relabel(created, label, "other");
             relabel(mirrored, label, "other");
-            assertThat(awaitSlice("web", EndpointSliceTemplate.MANAGER).getMetadata().getName())
+            assertThat(awaitSlice("web", EndpointSliceFactory.MANAGER).getMetadata().getName())
                     .isNotEqualTo(created.getMetadata().getName());
             assertThat(
                             awaitSlice("manual", EndpointSliceMirroringPlanner.MANAGER)

@@ -4,7 +4,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -95,7 +95,7 @@ final class FakeJobCluster implements JobWriter {
     /** Terminates the Pods that were deleted. */
     void terminateDeleted() {
         for (var pod : pods()) {
-            if (OwnerReferences.isTerminating(pod) && !PodState.isFinished(pod)) {
+            if (OwnerReferences.isTerminating(pod) && !PodStatusQueries.isFinished(pod)) {
                 exit(pod.getMetadata().getName(), 143);
             }
         }
@@ -106,7 +106,7 @@ final class FakeJobCluster implements JobWriter {
 
     List<String> running() {
         return pods().stream()
-                .filter(PodState::isActive)
+                .filter(PodStatusQueries::isActive)
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
     }

@@ -2,8 +2,8 @@ package dev.kaptan.controller.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.ControllerFactory;
@@ -26,7 +26,7 @@ class LeaderElectionRunnerTest {
 
     /** Points to no server, because no request is sent without leader election. */
     private final KubernetesClient client =
-            ApiConnection.open(
+            KubernetesClientFactory.open(
                     new Credentials.Explicit("http://127.0.0.1:1", null, null, null, null), "test");
 
     private final EventRecorder events =

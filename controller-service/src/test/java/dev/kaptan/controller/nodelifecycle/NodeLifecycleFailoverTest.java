@@ -119,7 +119,7 @@ class NodeLifecycleFailoverTest {
                 "a look",
                 () -> cluster.client.nodes().withName("n").get(),
                 node ->
-                        NodeTaints.currentTaints(node).stream()
+                        NodeConditionTaints.currentTaints(node).stream()
                                 .anyMatch(taint -> taint.getKey().endsWith("memory-pressure")));
     }
 

@@ -155,7 +155,7 @@ class DirectoryProvisionerTest {
                         .withNewDataSource("images.example", "Image", "db")
                         .endSpec()
                         .build();
-        var step = new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n");
+        var step = new VolumeSyncStep.Provision(claim, DirectoryStorageClass.standard(), "n");
         assertThatThrownBy(() -> provisioner(node).provision(step))
                 .hasMessageContaining("only snapshots and claims can populate");
         assertThat(changes).isEmpty();
@@ -167,7 +167,7 @@ class DirectoryProvisionerTest {
         var node = new NodeBuilder().withNewMetadata().withName("n").endMetadata().build();
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
-        var step = new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n");
+        var step = new VolumeSyncStep.Provision(claim, DirectoryStorageClass.standard(), "n");
         provisioner.provision(step);
         provisioner.provision(step);
         assertThat(changes)
@@ -192,7 +192,7 @@ class DirectoryProvisionerTest {
         var provisioner = provisioner(node);
         var claim = StorageModel.claim("c", "1Gi").build();
         provisioner.provision(
-                new VolumeBindingStep.Provision(claim, DirectoryStorageClass.standard(), "n"));
+                new VolumeSyncStep.Provision(claim, DirectoryStorageClass.standard(), "n"));
         var mirrored = client.persistentVolumes().withName("pvc-uid-c").get();
         volume = volume.replace("\"Delete\"", "\"Retain\"");
         changes.clear();

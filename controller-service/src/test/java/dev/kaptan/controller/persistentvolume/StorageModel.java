@@ -73,7 +73,7 @@ final class StorageModel {
         return this;
     }
 
-    List<VolumeBindingStep> plan(PersistentVolumeClaim claim) {
+    List<VolumeSyncStep> plan(PersistentVolumeClaim claim) {
         var name = claim.getSpec().getVolumeName();
         return PvcBindingPlanner.plan(
                 new PvcBindingState(
@@ -85,7 +85,7 @@ final class StorageModel {
                         List.of()));
     }
 
-    List<VolumeBindingStep> plan(PersistentVolume volume) {
+    List<VolumeSyncStep> plan(PersistentVolume volume) {
         var holder = volume.getSpec().getClaimRef();
         var claim = holder == null ? null : claims.get(holder.getName());
         return PersistentVolumePlanner.plan(
@@ -112,56 +112,56 @@ final class StorageModel {
         throw new AssertionError("plans never end: " + claims + volumes);
     }
 
-    private boolean execute(List<VolumeBindingStep> steps) {
+    private boolean execute(List<VolumeSyncStep> steps) {
         boolean changed = false;
         for (var step : steps) {
-            changed |= !(step instanceof VolumeBindingStep.RecordEvent);
+            changed |= !(step instanceof VolumeSyncStep.RecordEvent);
             execute(step);
         }
         return changed;
     }
 
-    private void execute(VolumeBindingStep step) {
+    private void execute(VolumeSyncStep step) {
         switch (step) {
-            case VolumeBindingStep.SetClass(var claim, var name) ->
+            case VolumeSyncStep.SetClass(var claim, var name) ->
                     claim(claim).getSpec().setStorageClassName(name);
-            case VolumeBindingStep.SetClaimRef(var volume, var claim) -> {
+            case VolumeSyncStep.SetClaimRef(var volume, var claim) -> {
                 if (volume(volume).getSpec().getClaimRef() == null) {
                     annotate(volume(volume), StorageAnnotations.BOUND_BY_CONTROLLER);
                 }
                 volume(volume).getSpec().setClaimRef(ObjectReferences.toVersion(claim));
             }
-            case VolumeBindingStep.BindClaim(var claim, var volume) -> {
+            case VolumeSyncStep.BindClaim(var claim, var volume) -> {
                 annotate(claim(claim), StorageAnnotations.BIND_COMPLETED);
                 if (claim(claim).getSpec().getVolumeName() == null) {
                     annotate(claim(claim), StorageAnnotations.BOUND_BY_CONTROLLER);
                 }
                 claim(claim).getSpec().setVolumeName(volume);
             }
-            case VolumeBindingStep.SetClaimPhase(var claim, var phase, var volume) -> {
+            case VolumeSyncStep.SetClaimPhase(var claim, var phase, var volume) -> {
                 claim(claim).getStatus().setPhase(phase);
                 if (volume != null) {
                     claim(claim).getStatus().setCapacity(volume.getSpec().getCapacity());
                 }
             }
-            case VolumeBindingStep.AnnotateProvisioner(var claim, var provisioner) ->
+            case VolumeSyncStep.AnnotateProvisioner(var claim, var provisioner) ->
                     claim(claim)
                             .getMetadata()
                             .getAnnotations()
                             .put(StorageAnnotations.PROVISIONER, provisioner);
-            case VolumeBindingStep.Provision(var claim, var storageClass, var node) ->
+            case VolumeSyncStep.Provision(var claim, var storageClass, var node) ->
                     provision(claim, storageClass);
-            case VolumeBindingStep.AbandonCopy(var claim, var node) -> {
+            case VolumeSyncStep.AbandonCopy(var claim, var node) -> {
                 erased.add("pvc-" + claim.getMetadata().getUid());
                 claims.remove(claim.getMetadata().getName());
             }
-            case VolumeBindingStep.RemovePopulatingFinalizer(var claim) ->
+            case VolumeSyncStep.RemovePopulatingFinalizer(var claim) ->
                     claim(claim)
                             .getMetadata()
                             .setFinalizers(DirectoryStorageClass.finalizersOf(claim, false));
-            case VolumeBindingStep.ExpandVolume(var volume, var size) ->
+            case VolumeSyncStep.ExpandVolume(var volume, var size) ->
                     volume(volume).getSpec().setCapacity(Map.of("storage", size));
-            case VolumeBindingStep.SetVolumePhase(var volume, var phase, var message) ->
+            case VolumeSyncStep.SetVolumePhase(var volume, var phase, var message) ->
                     volumes.put(
                             volume.getMetadata().getName(),
                             new PersistentVolumeBuilder(volume(volume))
@@ -169,14 +169,14 @@ final class StorageModel {
                                     .withPhase(phase)
                                     .endStatus()
                                     .build());
-            case VolumeBindingStep.UnbindVolume(var volume, var entirely) -> {
+            case VolumeSyncStep.UnbindVolume(var volume, var entirely) -> {
                 if (entirely) {
                     volume(volume).getSpec().setClaimRef(null);
                 } else {
                     volume(volume).getSpec().getClaimRef().setUid(null);
                 }
             }
-            case VolumeBindingStep.SetProvisionerFinalizer(var volume, var guarded) -> {
+            case VolumeSyncStep.SetProvisionerFinalizer(var volume, var guarded) -> {
                 volume(volume)
                         .getMetadata()
                         .getFinalizers()
@@ -188,11 +188,11 @@ final class StorageModel {
                             .add(DirectoryStorageClass.PROVISIONER_FINALIZER);
                 }
             }
-            case VolumeBindingStep.DeleteVolume(var volume) -> {
+            case VolumeSyncStep.DeleteVolume(var volume) -> {
                 erased.add(volume.getMetadata().getName());
                 volumes.remove(volume.getMetadata().getName());
             }
-            case VolumeBindingStep.RecordEvent(var object, var warning, var reason, var message) ->
+            case VolumeSyncStep.RecordEvent(var object, var warning, var reason, var message) ->
                     events.add(reason + ": " + message);
         }
     }

@@ -125,7 +125,7 @@ class VolumeBindingTest {
                         .endSpec()
                         .build();
         assertThat(model.add(copy).plan(copy))
-                .anyMatch(step -> step instanceof VolumeBindingStep.Provision);
+                .anyMatch(step -> step instanceof VolumeSyncStep.Provision);
         copy.getMetadata().setFinalizers(DirectoryStorageClass.finalizersOf(copy, true));
         model.settle();
         assertThat(model.phaseOf("copy")).isEqualTo("Bound");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.client.meta.Condition;
 import dev.kaptan.controller.pods.PodDeletionOrder;
 import dev.kaptan.controller.pods.PodFixtures;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -53,19 +53,20 @@ class ReplicaPlannerTest {
                 .build();
     }
 
-    private static ReplicaStep plan(ReplicaOwner owner, List<Pod> owned) {
+    private static ReplicaScalingStep plan(ReplicaOwner owner, List<Pod> owned) {
         return ReplicaPlanner.plan(owner, owned, owned, NOW);
     }
 
     @Test
     void createsMissingPods() {
         assertThat(plan(owner(3, 0), List.of(PodFixtures.pending("a"))))
-                .isEqualTo(new ReplicaStep.CreatePods(2));
+                .isEqualTo(new ReplicaScalingStep.CreatePods(2));
     }
 
     @Test
     void neverWritesMoreThanABurst() {
-        assertThat(plan(owner(2000, 0), List.of())).isEqualTo(new ReplicaStep.CreatePods(500));
+        assertThat(plan(owner(2000, 0), List.of()))
+                .isEqualTo(new ReplicaScalingStep.CreatePods(500));
     }
 
     @Test
@@ -74,7 +75,7 @@ class ReplicaPlannerTest {
                 List.of(
                         PodFixtures.phase(PodFixtures.running("failed", "n"), "Failed"),
                         PodFixtures.terminating(PodFixtures.running("leaving", "n")));
-        assertThat(plan(owner(2, 0), owned)).isEqualTo(new ReplicaStep.CreatePods(2));
+        assertThat(plan(owner(2, 0), owned)).isEqualTo(new ReplicaScalingStep.CreatePods(2));
     }
 
     @Test
@@ -84,11 +85,11 @@ class ReplicaPlannerTest {
         rejected.getStatus().setReason("OutOfcpu");
         rejected.getStatus().setStartTime(null);
         var owned = List.of(rejected);
-        assertThat(plan(owner(1, 0), owned)).isEqualTo(new ReplicaStep.NoAction());
+        assertThat(plan(owner(1, 0), owned)).isEqualTo(new ReplicaScalingStep.NoAction());
         assertThat(ReplicaPlanner.requeueAfter(owner(1, 0), owned, NOW))
                 .isEqualTo(Duration.ofSeconds(1));
         assertThat(ReplicaPlanner.plan(owner(1, 0), owned, owned, NOW.plusSeconds(1)))
-                .isEqualTo(new ReplicaStep.CreatePods(1));
+                .isEqualTo(new ReplicaScalingStep.CreatePods(1));
     }
 
     @Test
@@ -100,7 +101,7 @@ class ReplicaPlannerTest {
                         .endMetadata()
                         .build();
         assertThat(plan(new ReplicaSetAdapter().view(deleted), List.of()))
-                .isEqualTo(new ReplicaStep.NoAction());
+                .isEqualTo(new ReplicaScalingStep.NoAction());
     }
 
     @Test
@@ -173,7 +174,7 @@ class ReplicaPlannerTest {
             for (int steps = 0; execute(plan(owner, pods), pods); steps++) {
                 assertThat(steps).as("seed %d", seed).isLessThan(5);
             }
-            assertThat(pods.stream().filter(PodState::isActive).count())
+            assertThat(pods.stream().filter(PodStatusQueries::isActive).count())
                     .as("seed %d", seed)
                     .isEqualTo(owner.replicas());
         }
@@ -199,20 +200,20 @@ class ReplicaPlannerTest {
         return pods;
     }
 
-    private static boolean execute(ReplicaStep step, List<Pod> pods) {
+    private static boolean execute(ReplicaScalingStep step, List<Pod> pods) {
         switch (step) {
-            case ReplicaStep.CreatePods(int count) -> {
+            case ReplicaScalingStep.CreatePods(int count) -> {
                 for (int i = 0; i < count; i++) {
                     pods.add(PodFixtures.pending("new" + pods.size()));
                 }
             }
-            case ReplicaStep.DeletePods(List<Pod> victims) -> {
+            case ReplicaScalingStep.DeletePods(List<Pod> victims) -> {
                 // Pod.equals compares every field, which is slow for this many.
                 var deleted = Collections.newSetFromMap(new IdentityHashMap<Pod, Boolean>());
                 deleted.addAll(victims);
                 pods.removeAll(deleted);
             }
-            case ReplicaStep.NoAction nothing -> {
+            case ReplicaScalingStep.NoAction nothing -> {
                 return false;
             }
         }

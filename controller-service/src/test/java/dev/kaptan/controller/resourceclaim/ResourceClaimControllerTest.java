@@ -107,7 +107,7 @@ class ResourceClaimControllerTest {
         assertThat(meta.getName()).startsWith("p-gpu-");
         assertThat(meta.getLabels()).containsEntry("team", "a");
         assertThat(meta.getAnnotations())
-                .containsEntry(GeneratedResourceClaims.POD_CLAIM_NAME_ANNOTATION, "gpu");
+                .containsEntry(ResourceClaimFactory.POD_CLAIM_NAME_ANNOTATION, "gpu");
         assertThat(meta.getOwnerReferences().getFirst().getName()).isEqualTo("p");
         cluster.eventually(
                 "the Pod knows it",

@@ -105,8 +105,8 @@ class ResourceClaimPlanTest {
 
     @Test
     void generatedClaimNamesKeepPartOfBothNames() {
-        assertThat(GeneratedResourceClaims.baseName("web-0", "gpu")).isEqualTo("web-0-gpu-");
-        assertThat(GeneratedResourceClaims.baseName("p".repeat(60), "e".repeat(60)))
+        assertThat(ResourceClaimFactory.baseName("web-0", "gpu")).isEqualTo("web-0-gpu-");
+        assertThat(ResourceClaimFactory.baseName("p".repeat(60), "e".repeat(60)))
                 .isEqualTo("p".repeat(28) + "-" + "e".repeat(28));
     }
 }

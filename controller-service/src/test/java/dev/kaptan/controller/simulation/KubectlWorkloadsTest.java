@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.daemonset.DaemonSetController;
 import dev.kaptan.controller.job.JobController;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.resourcequota.ResourceQuotaController;
 import dev.kaptan.controller.statefulset.StatefulSetController;
 
@@ -96,7 +96,7 @@ class KubectlWorkloadsTest {
                             .filter(pod -> "Pending".equals(pod.getStatus().getPhase()))
                             .forEach(cluster::markReady);
                     return cluster.pods().stream()
-                            .map(pod -> PodState.isReady(pod) ? image(pod) : "not ready")
+                            .map(pod -> PodStatusQueries.isReady(pod) ? image(pod) : "not ready")
                             .toList();
                 },
                 images -> images.size() == pods && images.stream().allMatch(image::equals));

@@ -3,8 +3,8 @@ package dev.kaptan.controller.simulation;
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.meta.ApiTimestamps;
@@ -12,8 +12,8 @@ import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
-import dev.kaptan.controller.loop.ParallelWrites;
-import dev.kaptan.controller.pods.PodState;
+import dev.kaptan.controller.loop.ParallelWriteExecutor;
+import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -52,7 +52,7 @@ public final class SimulatedCluster implements AutoCloseable {
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
     private final EventRecorder events;
-    private final ParallelWrites writes = new ParallelWrites(16);
+    private final ParallelWriteExecutor writes = new ParallelWriteExecutor(16);
     private final List<ControlLoop> loops = new ArrayList<>();
     private volatile Duration ahead = Duration.ZERO;
 
@@ -102,7 +102,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     private KubernetesClient connect(String component) {
-        return ApiConnection.open(
+        return KubernetesClientFactory.open(
                 new Credentials.Explicit(server.url(), null, null, null, null), component);
     }
 
@@ -153,7 +153,7 @@ public final class SimulatedCluster implements AutoCloseable {
     public List<Pod> awaitActive(int count) {
         return eventually(
                 count + " active Pods",
-                () -> pods().stream().filter(PodState::isActive).toList(),
+                () -> pods().stream().filter(PodStatusQueries::isActive).toList(),
                 pods -> pods.size() == count);
     }
 

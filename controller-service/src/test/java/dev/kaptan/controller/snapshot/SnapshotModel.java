@@ -51,7 +51,9 @@ final class SnapshotModel {
         created.put("deletionPolicy", policy);
         if (standard) {
             metadata(created)
-                    .put("annotations", new HashMap<>(Map.of(SnapshotApi.DEFAULT_CLASS, "true")));
+                    .put(
+                            "annotations",
+                            new HashMap<>(Map.of(SnapshotApiConstants.DEFAULT_CLASS, "true")));
         }
         classes.put(name, created);
     }

@@ -2,7 +2,7 @@ package dev.kaptan.controller.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.crd.BundledCrds;
+import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -37,7 +37,9 @@ class SnapshotPlannerTest {
         model.snapshot("s", null, CLAIM, "c");
         model.nodeResponds = false;
         model.settle();
-        assertThat(finalizersOf("c")).as("while it is copied").contains(SnapshotApi.PVC_FINALIZER);
+        assertThat(finalizersOf("c"))
+                .as("while it is copied")
+                .contains(SnapshotApiConstants.PVC_FINALIZER);
         assertThat(model.field("s", "status", "readyToUse")).isEqualTo(false);
         model.nodeResponds = true;
         model.settle();
@@ -168,7 +170,7 @@ class SnapshotPlannerTest {
             var snapshot = model.snapshot("s", name, CLAIM, "c");
             assertThat(model.plan("s")).isEmpty();
             SnapshotModel.metadata(snapshot)
-                    .put("finalizers", List.of(SnapshotApi.SNAPSHOT_AS_SOURCE_FINALIZER));
+                    .put("finalizers", List.of(SnapshotApiConstants.SNAPSHOT_AS_SOURCE_FINALIZER));
             SnapshotModel.metadata(snapshot).put("deletionTimestamp", "2026-01-01T12:00:00Z");
             assertThat(model.plan("s")).isEmpty();
         }
@@ -213,7 +215,9 @@ class SnapshotPlannerTest {
     @ParameterizedTest
     @ValueSource(strings = {"volumesnapshotclasses", "volumesnapshotcontents", "volumesnapshots"})
     void crdsHaveNoCelRules(String kind) {
-        var definition = BundledCrds.read(SnapshotApi.class, kind, new KubernetesSerialization());
+        var definition =
+                BundledCrdInstaller.read(
+                        SnapshotApiConstants.class, kind, new KubernetesSerialization());
         assertThat(definition.getMetadata().getName()).isEqualTo(kind + ".snapshot.storage.k8s.io");
         assertThat(Serialization.asJson(definition)).doesNotContain("x-kubernetes-validations");
     }
@@ -246,7 +250,7 @@ class SnapshotPlannerTest {
                     .noneMatch(claim ->
                             claim.getMetadata()
                                     .getFinalizers()
-                                    .contains(SnapshotApi.PVC_FINALIZER));
+                                    .contains(SnapshotApiConstants.PVC_FINALIZER));
         }
     }
 

@@ -43,7 +43,7 @@ class RandomStatefulSetsTest {
             for (int round = 0; ; round++) {
                 var plan =
                         StatefulSetPlanner.plan(
-                                new StatefulSetSnapshot(set, read(pods), "old", "new", NOW));
+                                new StatefulSetSyncState(set, read(pods), "old", "new", NOW));
                 if (plan.delete().isEmpty() && plan.create().isEmpty() && settled(pods)) {
                     break;
                 }
@@ -67,13 +67,13 @@ class RandomStatefulSetsTest {
         var ordered = StatefulSetFixtures.set(Integer.MAX_VALUE, "OrderedReady");
         assertThat(
                         StatefulSetPlanner.plan(
-                                        new StatefulSetSnapshot(
+                                        new StatefulSetSyncState(
                                                 parallel, List.of(), "old", "new", NOW))
                                 .create())
                 .hasSize(StatefulSetPlanner.BURST);
         assertThat(
                         StatefulSetPlanner.plan(
-                                        new StatefulSetSnapshot(
+                                        new StatefulSetSyncState(
                                                 ordered, List.of(), "old", "new", NOW))
                                 .create())
                 .containsExactly(0);
@@ -94,7 +94,7 @@ class RandomStatefulSetsTest {
                         .endUpdateStrategy()
                         .endSpec()
                         .build();
-        var state = new StatefulSetSnapshot(set, List.of(), "old", "new", NOW);
+        var state = new StatefulSetSyncState(set, List.of(), "old", "new", NOW);
         assertThat(state.isInRange(Integer.MAX_VALUE)).isTrue();
         assertThat(state.isInRange(Integer.MAX_VALUE - 1)).isFalse();
         assertThat(state.revisionFor(Integer.MAX_VALUE)).isEqualTo("old");

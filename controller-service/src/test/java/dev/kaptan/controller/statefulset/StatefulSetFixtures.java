@@ -56,7 +56,7 @@ final class StatefulSetFixtures {
         pod =
                 new PodBuilder(pod)
                         .editMetadata()
-                        .addToLabels(StatefulSetSnapshot.REVISION, words[1])
+                        .addToLabels(StatefulSetSyncState.REVISION, words[1])
                         .endMetadata()
                         .build();
         return words.length > 3 ? PodFixtures.terminating(pod) : pod;

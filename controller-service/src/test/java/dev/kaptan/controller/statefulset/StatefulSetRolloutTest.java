@@ -29,7 +29,7 @@ class StatefulSetRolloutTest {
 
     private StatefulSetPlan plan(String... pods) {
         var all = Stream.of(pods).map(StatefulSetFixtures::pod).toList();
-        return StatefulSetPlanner.plan(new StatefulSetSnapshot(set, all, "old", "new", NOW));
+        return StatefulSetPlanner.plan(new StatefulSetSyncState(set, all, "old", "new", NOW));
     }
 
     private List<String> deleted(String... pods) {

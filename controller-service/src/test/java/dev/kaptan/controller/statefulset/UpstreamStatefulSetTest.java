@@ -35,9 +35,10 @@ class UpstreamStatefulSetTest {
         var expected = UpstreamTestData.as(row.get("status"), StatefulSetStatus.class);
         var pods = ((List<String>) row.get("pods")).stream().map(StatefulSetFixtures::pod).toList();
         boolean rollingOut =
-                pods.stream().anyMatch(pod -> StatefulSetSnapshot.revision(pod).equals("old"))
+                pods.stream().anyMatch(pod -> StatefulSetSyncState.revision(pod).equals("old"))
                         || row.get("title").toString().contains("done");
-        var state = new StatefulSetSnapshot(set(row), pods, rollingOut ? "old" : "new", "new", NOW);
+        var state =
+                new StatefulSetSyncState(set(row), pods, rollingOut ? "old" : "new", "new", NOW);
         var plan = StatefulSetPlanner.plan(state);
         var created =
                 plan.create().stream()

@@ -4,9 +4,9 @@ import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.junit.manifest.ManifestFile;
 import dev.kaptan.junit.report.ClusterReport;
-import dev.kaptan.junit.server.SimulatedNodeResponses;
-import dev.kaptan.junit.server.StoredObjects;
-import dev.kaptan.junit.time.ClusterClock;
+import dev.kaptan.junit.server.NodeDirectoryRequestStub;
+import dev.kaptan.junit.server.StoredObjectReader;
+import dev.kaptan.junit.time.AdvanceableClock;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -53,7 +53,7 @@ public final class Kaptan implements AutoCloseable {
     private static final Duration IDLE_INTERVAL = Duration.ofMillis(100);
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(2);
 
-    private final ClusterClock clock = new ClusterClock();
+    private final AdvanceableClock clock = new AdvanceableClock();
 
     /**
      * Shared by this cluster's clients, because object readers are created on first use. Each
@@ -62,7 +62,7 @@ public final class Kaptan implements AutoCloseable {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
     private final LoopbackServer server;
-    private final ClusterComponents components;
+    private final InProcessClusterComponents components;
     private final KubernetesClient client;
     private final List<KubernetesClient> clients = new CopyOnWriteArrayList<>();
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
@@ -74,12 +74,12 @@ public final class Kaptan implements AutoCloseable {
         // which inherits the context class loader that fabric8 needs.
         var connection =
                 CompletableFuture.supplyAsync(
-                        () -> ClusterComponents.connect(LoopbackServer.url(http)),
+                        () -> InProcessClusterComponents.connect(LoopbackServer.url(http)),
                         task -> new Thread(task, "kaptan-connection").start());
         server =
                 new LoopbackServer(
-                        http, clock.time(), options.rbac(), SimulatedNodeResponses.HANDLER);
-        components = new ClusterComponents(connection.join(), options.nodes(), clock);
+                        http, clock.time(), options.rbac(), NodeDirectoryRequestStub.HANDLER);
+        components = new InProcessClusterComponents(connection.join(), options.nodes(), clock);
         client = client("default");
     }
 
@@ -353,7 +353,7 @@ public final class Kaptan implements AutoCloseable {
      */
     public String report(String namespace) {
         awaitIdle();
-        return ClusterReport.of(new StoredObjects(server.store()).of(namespace));
+        return ClusterReport.of(new StoredObjectReader(server.store()).of(namespace));
     }
 
     /**

@@ -54,8 +54,8 @@ final class TestNamespace {
     }
 
     /** Returns the namespace's state, to attach to a test failure. */
-    NamespaceDiagnostics report(String test) {
-        return new NamespaceDiagnostics(
+    NamespaceDiagnosticsException report(String test) {
+        return new NamespaceDiagnosticsException(
                 "namespace " + name + " after " + test + ":\n" + cluster.report(name));
     }
 

@@ -52,7 +52,7 @@ class LazyClassLoadingTest {
         var rules =
                 (ValidationRuleCompiler)
                         new CelJavaBlockingClassLoader()
-                                .loadClass(CustomResourceRules.class.getName())
+                                .loadClass(CelValidationRuleCompiler.class.getName())
                                 .getConstructor()
                                 .newInstance();
 

@@ -24,7 +24,7 @@ class UpstreamRuleTableTest {
 
     private static final String PATH = "spec.validation.openAPIV3Schema";
     private static final JsonMapper JSON = new JsonMapper();
-    private static final CustomResourceRules RULES = new CustomResourceRules();
+    private static final CelValidationRuleCompiler RULES = new CelValidationRuleCompiler();
 
     private static JsonNode table(String name) {
         return JSON.readTree(UpstreamRuleTableTest.class.getResourceAsStream("/truth/" + name));

@@ -26,7 +26,7 @@ public final class HeapShrinker implements AutoCloseable {
     private HeapShrinker(HeapShrinkPolicy initial) {
         thread =
                 BlockingIoThreads.builder()
-                        .name("heap-keeper")
+                        .name("heap-reconciler")
                         .start(() -> checkPeriodically(initial));
     }
 

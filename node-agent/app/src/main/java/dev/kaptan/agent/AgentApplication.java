@@ -2,11 +2,11 @@ package dev.kaptan.agent;
 
 import dev.kaptan.agent.boot.AgentConfiguration;
 import dev.kaptan.agent.boot.metrics.CertificateMetrics;
-import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
-import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,7 +21,8 @@ public final class AgentApplication {
 
     /** Starts the agent inside this JVM; closing the context stops it and leaves Pods running. */
     public static ConfigurableApplicationContext start(String... args) {
-        return ServiceDefaults.application(AgentConfiguration.class, "agent", PORT).run(args);
+        return SpringApplicationFactory.application(AgentConfiguration.class, "agent", PORT)
+                .run(args);
     }
 
     /**
@@ -29,8 +30,9 @@ public final class AgentApplication {
      *
      * @param host state shared by all of them; one agent must run the service proxy
      */
-    public static ConfigurableApplicationContext start(SharedHost host, String... args) {
-        var application = ServiceDefaults.application(AgentConfiguration.class, "agent", PORT);
+    public static ConfigurableApplicationContext start(SharedHostNetwork host, String... args) {
+        var application =
+                SpringApplicationFactory.application(AgentConfiguration.class, "agent", PORT);
         application.addInitializers(
                 context -> context.getBeanFactory().registerSingleton("sharedHost", host));
         return application.run(args);
@@ -53,7 +55,7 @@ public final class AgentApplication {
     }
 
     public static void main(String[] args) {
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         var context = start(args);
         Runtime.getRuntime().addShutdownHook(new Thread(context::close, "agent-shutdown"));
         HeapShrinker.start();

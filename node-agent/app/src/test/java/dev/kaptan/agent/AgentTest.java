@@ -169,7 +169,7 @@ class AgentTest {
         assertThat(workers.resync(uid)).isTrue();
         runtime.containers().stream()
                 .filter(each -> each.pod().name().equals("job"))
-                .forEach(each -> runtime.end(each.id(), 0, ContainerState.ExitCause.ENDED));
+                .forEach(each -> runtime.end(each.id(), 0, ContainerState.ExitCause.EXITED));
         await("job", each -> "Succeeded".equals(each.getStatus().getPhase()));
         Polling.await(SOON).until(() -> !workers.resync(uid));
         api.delete("job");

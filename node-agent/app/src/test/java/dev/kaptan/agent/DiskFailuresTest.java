@@ -80,7 +80,7 @@ class DiskFailuresTest {
     }
 
     private void endContainer() {
-        runtime.end(runtime.containers().getFirst().id(), 1, ContainerState.ExitCause.ENDED);
+        runtime.end(runtime.containers().getFirst().id(), 1, ContainerState.ExitCause.EXITED);
     }
 
     private void awaitRestart(String name) throws InterruptedException {

@@ -149,7 +149,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * closed. Events are only hints to relist: they may be lost, as happens on a reconnect, which
      * is signaled by an empty ID.
      */
-    Subscription onChange(Consumer<String> listener);
+    RuntimeEventSubscription onChange(Consumer<String> listener);
 
     @Override
     void close();

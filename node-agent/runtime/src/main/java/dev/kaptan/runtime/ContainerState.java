@@ -47,7 +47,7 @@ public sealed interface ContainerState {
     /** Why a container is no longer running. */
     enum ExitCause {
         /** Its main process exited or was killed. */
-        ENDED,
+        EXITED,
         /** It exceeded its memory limit. */
         OUT_OF_MEMORY,
         /**

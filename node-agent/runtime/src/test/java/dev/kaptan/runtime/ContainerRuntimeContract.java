@@ -3,7 +3,7 @@ package dev.kaptan.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerState.ExitCause;
@@ -83,7 +83,9 @@ public abstract class ContainerRuntimeContract {
                     assertThat(sandbox.id()).isEqualTo(id);
                     assertThat(sandbox.pod()).isEqualTo(pod);
                     assertThat(sandbox.running()).isTrue();
-                    assertThat(Ipv4Cidr.parseSubnet(podCidr()).contains(Ipv4.parse(sandbox.ip())))
+                    assertThat(
+                                    Ipv4Cidr.parseSubnet(podCidr())
+                                            .contains(Ipv4Address.parse(sandbox.ip())))
                             .isTrue();
                 });
     }
@@ -147,7 +149,7 @@ public abstract class ContainerRuntimeContract {
         runtime.startContainer(id);
         var exited = awaitExit(id);
         assertThat(exited.exitCode()).isEqualTo(3);
-        assertThat(exited.cause()).isEqualTo(ExitCause.ENDED);
+        assertThat(exited.cause()).isEqualTo(ExitCause.EXITED);
         assertThat(exited.signal()).isNull();
         assertThat(exited.finishedAt()).isAfterOrEqualTo(exited.startedAt());
         runtime.removeContainer(id);
@@ -403,7 +405,7 @@ public abstract class ContainerRuntimeContract {
     @Test
     void notifiesOfChangesUntilClosed() throws InterruptedException {
         Set<String> hints = ConcurrentHashMap.newKeySet();
-        Subscription subscription = runtime.onChange(hints::add);
+        RuntimeEventSubscription subscription = runtime.onChange(hints::add);
         Polling.await("hint to relist everything", TIMEOUT).until(() -> hints.contains(""));
         String id = running(TestCommands.EXITS_WITH_3);
         Polling.await("hint at the container", TIMEOUT).until(() -> hints.contains(id));

@@ -132,7 +132,7 @@ public abstract class IsolationContract {
     @Test
     void reportsThatAContainerRanOutOfMemory() throws InterruptedException {
         var limit = new ContainerResources(100, 0, 0, 16 << 20, 900);
-        ExitCause cause = ExitCause.ENDED;
+        ExitCause cause = ExitCause.EXITED;
         for (int i = 0; cause != ExitCause.OUT_OF_MEMORY && i < 20; i++) {
             var greedy = TestSpecs.container(pod, "main", i, image, List.of("tail", "/dev/zero"));
             Exited exited = awaitExit(running(TestSpecs.with(greedy, limit)));

@@ -10,11 +10,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 public final class ApiBinder implements Binder {
 
     private final KubernetesClient client;
-    private final ApiRequests requests;
+    private final RawApiRequestSender requests;
 
     public ApiBinder(KubernetesClient client) {
         this.client = client;
-        this.requests = new ApiRequests(client);
+        this.requests = new RawApiRequestSender(client);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class ApiDeviceBinder implements DeviceBinder {
     private static final long CACHE_TIMEOUT_MILLIS = 30_000;
     private static final long MAX_SLEEP_MILLIS = 200;
 
-    private final ResourceClaimWriter requests;
+    private final ResourceClaimWriter claimWriter;
     private final InformerDeviceLookup devices;
     private final Function<String, @Nullable NodeDescription> nodes;
 
@@ -40,10 +40,10 @@ public final class ApiDeviceBinder implements DeviceBinder {
      * @param nodes looks up a Node by name
      */
     public ApiDeviceBinder(
-            ResourceClaimWriter requests,
+            ResourceClaimWriter claimWriter,
             InformerDeviceLookup devices,
             Function<String, @Nullable NodeDescription> nodes) {
-        this.requests = requests;
+        this.claimWriter = claimWriter;
         this.devices = devices;
         this.nodes = nodes;
     }
@@ -59,7 +59,7 @@ public final class ApiDeviceBinder implements DeviceBinder {
     public void releaseIdle(PodInfo pod) {
         for (ResourceClaim claim : devices.deallocatableClaims(pod)) {
             try {
-                var released = requests.deallocate(claim);
+                var released = claimWriter.deallocate(claim);
                 return; // deallocating one claim may be enough
             } catch (KubernetesClientException rejected) {
                 LOG.debug("{} keeps its devices: {}", ObjectKey.of(claim), rejected.getMessage());
@@ -81,9 +81,9 @@ public final class ApiDeviceBinder implements DeviceBinder {
             var written = new ArrayList<ResourceClaim>();
             for (ClaimAllocation each : allocations) {
                 if (each.allocation() != null) {
-                    written.add(requests.write(each, pod.name()));
+                    written.add(claimWriter.write(each, pod.name()));
                 } else if (!ClaimReservations.contains(each.claim(), pod.uid())) {
-                    var reserved = requests.write(each, pod.name());
+                    var reserved = claimWriter.write(each, pod.name());
                 }
             }
             written.forEach(this::awaitInCache);
@@ -124,7 +124,7 @@ public final class ApiDeviceBinder implements DeviceBinder {
         public void unreserve() {
             for (ClaimAllocation each : allocations) {
                 try {
-                    requests.withdraw(each, pod.uid());
+                    claimWriter.withdraw(each, pod.uid());
                 } catch (RuntimeException rejected) {
                     // Only log the failure: the Pod's next scheduling attempt reuses or releases
                     // the claim.

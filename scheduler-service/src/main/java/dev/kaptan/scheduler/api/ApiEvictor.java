@@ -21,13 +21,13 @@ import java.util.Map;
 public final class ApiEvictor implements Evictor {
 
     private final KubernetesClient client;
-    private final ApiRequests requests;
+    private final RawApiRequestSender requests;
     private final EventRecorder events;
     private final InstantSource clock;
 
     public ApiEvictor(KubernetesClient client, EventRecorder events, InstantSource clock) {
         this.client = client;
-        this.requests = new ApiRequests(client);
+        this.requests = new RawApiRequestSender(client);
         this.events = events;
         this.clock = clock;
     }
@@ -48,7 +48,8 @@ public final class ApiEvictor implements Evictor {
                 "application/json",
                 client.getKubernetesSerialization().asJson(onlyThatOne));
         String message = "Preempted by pod " + preemptor.uid() + " on node " + victim.nodeName();
-        events.record(ApiReporter.reference(name), EventType.NORMAL, "Preempted", message);
+        events.record(
+                ApiSchedulingReporter.reference(name), EventType.NORMAL, "Preempted", message);
     }
 
     private Map<String, Object> disruptionPatch(PodId name, PodInfo preemptor) {

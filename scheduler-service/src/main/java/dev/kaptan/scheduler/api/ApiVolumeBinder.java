@@ -40,7 +40,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
     private static final String MERGE = "application/merge-patch+json";
 
     private final KubernetesClient client;
-    private final ApiRequests requests;
+    private final RawApiRequestSender requests;
     private final VolumeLookup lookup;
     private final Function<String, @Nullable NodeDescription> nodes;
     private final InstantSource clock;
@@ -56,7 +56,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
             Function<String, @Nullable NodeDescription> nodes,
             InstantSource clock) {
         this.client = client;
-        this.requests = new ApiRequests(client);
+        this.requests = new RawApiRequestSender(client);
         this.lookup = lookup;
         this.nodes = nodes;
         this.clock = clock;

@@ -30,14 +30,14 @@ public final class HttpExtender implements Extender {
     private static final long SCORE_SCALE = ScorePlugin.MAX_SCORE / 10;
 
     private final ExtenderSettings settings;
-    private final ExtenderClient calls;
+    private final ExtenderClient client;
     private final Store<Pod> pods;
     private final Store<Node> nodes;
 
     public HttpExtender(
-            ExtenderSettings settings, ExtenderClient calls, Store<Pod> pods, Store<Node> nodes) {
+            ExtenderSettings settings, ExtenderClient client, Store<Pod> pods, Store<Node> nodes) {
         this.settings = settings;
-        this.calls = calls;
+        this.client = client;
         this.pods = pods;
         this.nodes = nodes;
     }
@@ -55,7 +55,7 @@ public final class HttpExtender implements Extender {
             return Map.of();
         }
         try {
-            var response = calls.send(settings.filterVerb(), extenderArgs(pod, feasible));
+            var response = client.send(settings.filterVerb(), extenderArgs(pod, feasible));
             var error = response.text("Error");
             if (!error.isEmpty()) {
                 throw new ExtenderException(error);
@@ -97,7 +97,7 @@ public final class HttpExtender implements Extender {
         }
         try {
             var scores =
-                    calls.send(settings.prioritizeVerb(), extenderArgs(pod, feasible)).scores();
+                    client.send(settings.prioritizeVerb(), extenderArgs(pod, feasible)).scores();
             return feasible.stream()
                     .mapToLong(node -> scores.getOrDefault(node.name(), 0L))
                     .map(score -> score * settings.weight() * SCORE_SCALE)
@@ -119,7 +119,7 @@ public final class HttpExtender implements Extender {
         }
         try {
             var desired =
-                    calls.send(settings.preemptVerb(), preemptionArgs(pod, candidates)).victims();
+                    client.send(settings.preemptVerb(), preemptionArgs(pod, candidates)).victims();
             var accepted = new ArrayList<Candidate>();
             for (Candidate candidate : candidates) {
                 var victims = desired.get(candidate.nodeName());
@@ -215,7 +215,7 @@ public final class HttpExtender implements Extender {
                         "PodUID", pod.uid(),
                         "Node", nodeName);
         try {
-            var error = calls.send(settings.bindVerb(), args).text("Error");
+            var error = client.send(settings.bindVerb(), args).text("Error");
             if (error.isEmpty()) {
                 return true;
             }

@@ -5,8 +5,8 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.reader.LabelSelectorReader;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -63,7 +63,7 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
                 .toList();
     }
 
-    private Stream<PodSelector> ofOwner(@Nullable String uid) {
+    private Stream<ParsedLabelSelector> ofOwner(@Nullable String uid) {
         if (uid == null) {
             return Stream.empty();
         }
@@ -80,7 +80,7 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
     }
 
     /** Converts a label map to a selector; null adds no requirement. */
-    private static PodSelector selector(@Nullable Map<String, String> labels) {
+    private static ParsedLabelSelector selector(@Nullable Map<String, String> labels) {
         return LabelSelectorReader.selector(
                 new LabelSelector(List.of(), labels == null ? Map.of() : labels));
     }

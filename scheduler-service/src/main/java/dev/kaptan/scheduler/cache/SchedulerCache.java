@@ -36,7 +36,7 @@ public final class SchedulerCache {
     private final PodsByNode waitingForNode = new PodsByNode();
 
     private final OwnerZoneCounts ownerZones = new OwnerZoneCounts();
-    private final ImageIndex images = new ImageIndex();
+    private final NodeCountsByImage images = new NodeCountsByImage();
     private final PodsWithAffinity withAffinity = new PodsWithAffinity();
 
     private final PodNominator nominations = new PodNominator();
@@ -52,7 +52,7 @@ public final class SchedulerCache {
             addNode(node);
             return Set.of(ClusterEvent.NODE_ADDED);
         }
-        Set<ClusterEvent> events = NodeChangeEvents.between(known.description(), node);
+        Set<ClusterEvent> events = NodeChangeClassifier.between(known.description(), node);
         if (known.description().zone().equals(node.zone())) {
             images.replace(known.description().images(), node.images());
             replace(known.withDescription(node));
@@ -180,7 +180,7 @@ public final class SchedulerCache {
     }
 
     private void rebuildTable() {
-        table = NodeTable.of(ZoneOrder.interleaved(nodes.values()));
+        table = NodeTable.of(NodeZoneInterleaver.interleaved(nodes.values()));
         slots.clear();
         for (int i = 0; i < table.size(); i++) {
             slots.put(table.get(i).name(), i);

@@ -17,7 +17,7 @@ public record DefaultSpreadConstraint(int maxSkew, String topologyKey, boolean r
 
     /** Returns the listed constraints, or null if the system defaults apply. */
     static @Nullable List<DefaultSpreadConstraint> read(
-            ConfigFields args, ConfigErrors configErrors) {
+            ConfigObjectReader args, ConfigErrors configErrors) {
         var type = args.text("defaultingType", "System");
         var constraints =
                 args.objects("defaultConstraints", each -> constraint(each, configErrors));
@@ -45,7 +45,7 @@ public record DefaultSpreadConstraint(int maxSkew, String topologyKey, boolean r
     }
 
     private static DefaultSpreadConstraint constraint(
-            ConfigFields fields, ConfigErrors configErrors) {
+            ConfigObjectReader fields, ConfigErrors configErrors) {
         int skew = fields.number("maxSkew", 0);
         if (skew <= 0) {
             configErrors.invalid(fields.pathOf("maxSkew"), skew, "not in valid range (0, inf)");

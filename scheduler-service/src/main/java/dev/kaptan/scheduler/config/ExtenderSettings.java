@@ -52,7 +52,7 @@ public record ExtenderSettings(
         ignoredResources = Set.copyOf(ignoredResources);
     }
 
-    static List<ExtenderSettings> read(ConfigFields file, ConfigErrors configErrors) {
+    static List<ExtenderSettings> read(ConfigObjectReader file, ConfigErrors configErrors) {
         var managed = new HashSet<String>();
         var extenders = file.objects("extenders", each -> read(each, managed, configErrors));
         long binders = extenders.stream().filter(each -> !each.bindVerb.isEmpty()).count();
@@ -66,7 +66,7 @@ public record ExtenderSettings(
     }
 
     private static ExtenderSettings read(
-            ConfigFields fields, Set<String> managed, ConfigErrors configErrors) {
+            ConfigObjectReader fields, Set<String> managed, ConfigErrors configErrors) {
         int weight = fields.number("weight", 0);
         if (!fields.text("prioritizeVerb", "").isEmpty() && weight <= 0) {
             configErrors.invalid(
@@ -101,7 +101,7 @@ public record ExtenderSettings(
     private record ManagedResource(String name, boolean ignored) {}
 
     private static ManagedResource managed(
-            ConfigFields fields, Set<String> seen, ConfigErrors configErrors) {
+            ConfigObjectReader fields, Set<String> seen, ConfigErrors configErrors) {
         var name = fields.text("name", "");
         if (!name.contains("/") || name.contains("kubernetes.io/")) {
             configErrors.invalid(
@@ -114,7 +114,7 @@ public record ExtenderSettings(
     }
 
     /** Parses the timeout as a Go duration. */
-    private static Duration timeout(ConfigFields fields, ConfigErrors configErrors) {
+    private static Duration timeout(ConfigObjectReader fields, ConfigErrors configErrors) {
         var text = fields.text("httpTimeout", "");
         if (text.isEmpty()) {
             return TIMEOUT;
@@ -132,7 +132,7 @@ public record ExtenderSettings(
         return TIMEOUT;
     }
 
-    private static Tls tls(ConfigFields fields) {
+    private static Tls tls(ConfigObjectReader fields) {
         return new Tls(
                 fields.flag("insecure"),
                 fields.text("caFile"),

@@ -59,8 +59,8 @@ public record PluginArgs(
     /** Upstream's defaults. */
     public static final PluginArgs DEFAULT = new ArgsReader(Map.of(), new ConfigErrors()).args();
 
-    static PluginArgs read(ConfigFields profile, ConfigErrors configErrors) {
-        var given = new HashMap<String, ConfigFields>();
+    static PluginArgs read(ConfigObjectReader profile, ConfigErrors configErrors) {
+        var given = new HashMap<String, ConfigObjectReader>();
         profile.objects(
                 "pluginConfig",
                 entry -> {
@@ -78,10 +78,10 @@ public record PluginArgs(
     }
 
     /** Reads the arguments of each plugin. Missing arguments get upstream's defaults. */
-    private record ArgsReader(Map<String, ConfigFields> given, ConfigErrors configErrors) {
+    private record ArgsReader(Map<String, ConfigObjectReader> given, ConfigErrors configErrors) {
 
-        private <T> T of(String plugin, Function<ConfigFields, T> read) {
-            var fields = given.getOrDefault(plugin, ConfigFields.of(Map.of(), configErrors));
+        private <T> T of(String plugin, Function<ConfigObjectReader, T> read) {
+            var fields = given.getOrDefault(plugin, ConfigObjectReader.of(Map.of(), configErrors));
             fields.ignore("apiVersion", "kind");
             return fields.readStrictly(read);
         }
@@ -121,7 +121,7 @@ public record PluginArgs(
                     of("DefaultPreemption", this::candidates));
         }
 
-        private String volumes(ConfigFields fields) {
+        private String volumes(ConfigObjectReader fields) {
             int seconds = fields.number("bindTimeoutSeconds", BIND_SECONDS);
             if (seconds != BIND_SECONDS) {
                 configErrors.invalid(
@@ -132,7 +132,7 @@ public record PluginArgs(
             return "";
         }
 
-        private int number(ConfigFields fields, String name, int otherwise, int most) {
+        private int number(ConfigObjectReader fields, String name, int otherwise, int most) {
             int number = fields.number(name, otherwise);
             configErrors.range(
                     fields.pathOf(name),
@@ -143,7 +143,7 @@ public record PluginArgs(
             return number;
         }
 
-        private DefaultPreemptionArgs candidates(ConfigFields fields) {
+        private DefaultPreemptionArgs candidates(ConfigObjectReader fields) {
             int percentage = number(fields, "minCandidateNodesPercentage", 10, 100);
             int absolute = number(fields, "minCandidateNodesAbsolute", 100, Integer.MAX_VALUE);
             if (percentage == 0 && absolute == 0) {
@@ -155,7 +155,7 @@ public record PluginArgs(
             return new DefaultPreemptionArgs(percentage, absolute);
         }
 
-        private @Nullable NodeAffinity affinity(ConfigFields fields) {
+        private @Nullable NodeAffinity affinity(ConfigObjectReader fields) {
             var added = fields.raw("addedAffinity");
             if (added == null) {
                 return null;

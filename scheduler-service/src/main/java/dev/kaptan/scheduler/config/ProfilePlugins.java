@@ -108,14 +108,14 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
     }
 
     /** Reads the {@code plugins} field of a profile. */
-    static ProfilePlugins read(ConfigFields profile, ConfigErrors configErrors) {
+    static ProfilePlugins read(ConfigObjectReader profile, ConfigErrors configErrors) {
         var plugins = profile.object("plugins");
         return plugins == null
                 ? DEFAULT
                 : plugins.readStrictly(points -> readPoints(points, configErrors));
     }
 
-    private static ProfilePlugins readPoints(ConfigFields points, ConfigErrors configErrors) {
+    private static ProfilePlugins readPoints(ConfigObjectReader points, ConfigErrors configErrors) {
         var choices = new LinkedHashMap<String, PluginSet>();
         for (var point : EXTENSION_POINTS) {
             var set = points.object(point);
@@ -132,18 +132,18 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                 choices.getOrDefault("postFilter", PluginSet.NONE));
     }
 
-    private static PluginSet choice(ConfigFields set, ConfigErrors configErrors) {
+    private static PluginSet choice(ConfigObjectReader set, ConfigErrors configErrors) {
         var enabled = set.objects("enabled", plugin -> knownPlugin(plugin, configErrors));
         var disabled = set.objects("disabled", ProfilePlugins::plugin);
         return new PluginSet(
                 enabled, Set.copyOf(disabled.stream().map(Plugin::name).distinct().toList()));
     }
 
-    private static Plugin plugin(ConfigFields fields) {
+    private static Plugin plugin(ConfigObjectReader fields) {
         return new Plugin(fields.text("name", ""), fields.number("weight", 0));
     }
 
-    private static Plugin knownPlugin(ConfigFields fields, ConfigErrors configErrors) {
+    private static Plugin knownPlugin(ConfigObjectReader fields, ConfigErrors configErrors) {
         var plugin = plugin(fields);
         if (!STANDARD.containsKey(plugin.name())) {
             configErrors.add(

@@ -111,13 +111,13 @@ public record SchedulerConfig(
         }
         var configErrors = new ConfigErrors();
         var config =
-                ConfigFields.of(file, configErrors)
+                ConfigObjectReader.of(file, configErrors)
                         .readStrictly(fields -> read(fields, configErrors));
         configErrors.throwIfAny();
         return config;
     }
 
-    private static SchedulerConfig read(ConfigFields file, ConfigErrors configErrors) {
+    private static SchedulerConfig read(ConfigObjectReader file, ConfigErrors configErrors) {
         // These fields are set by this service's properties or apply only to kube-scheduler.
         file.ignore(
                 "apiVersion",
@@ -150,7 +150,8 @@ public record SchedulerConfig(
                 ExtenderSettings.read(file, configErrors));
     }
 
-    private static int percentage(ConfigFields fields, int otherwise, ConfigErrors configErrors) {
+    private static int percentage(
+            ConfigObjectReader fields, int otherwise, ConfigErrors configErrors) {
         int percentage = fields.number("percentageOfNodesToScore", otherwise);
         configErrors.range(
                 fields.pathOf("percentageOfNodesToScore"),
@@ -161,7 +162,8 @@ public record SchedulerConfig(
         return percentage;
     }
 
-    private static Profile profile(ConfigFields fields, int otherwise, ConfigErrors configErrors) {
+    private static Profile profile(
+            ConfigObjectReader fields, int otherwise, ConfigErrors configErrors) {
         return new Profile(
                 fields.text("schedulerName", ""),
                 percentage(fields, otherwise, configErrors),

@@ -37,14 +37,14 @@ public record ScoringStrategy(
         shape = List.copyOf(shape);
     }
 
-    static ScoringStrategy read(ConfigFields args, ConfigErrors configErrors) {
+    static ScoringStrategy read(ConfigObjectReader args, ConfigErrors configErrors) {
         var strategy = args.object("scoringStrategy");
         return strategy == null
                 ? DEFAULT
                 : strategy.readStrictly(fields -> strategy(fields, configErrors));
     }
 
-    private static ScoringStrategy strategy(ConfigFields fields, ConfigErrors configErrors) {
+    private static ScoringStrategy strategy(ConfigObjectReader fields, ConfigErrors configErrors) {
         var name = fields.text("type", "");
         if (!TYPES.contains(name)) {
             configErrors.notSupported(fields.pathOf("type"), name, TYPES);
@@ -73,7 +73,7 @@ public record ScoringStrategy(
      * Reads the resource weights. A weight defaults to 1, and the resources default to CPU and
      * memory.
      */
-    static Map<String, Integer> resources(ConfigFields fields, ConfigErrors configErrors) {
+    static Map<String, Integer> resources(ConfigObjectReader fields, ConfigErrors configErrors) {
         var weights = new LinkedHashMap<String, Integer>();
         fields.objects(
                 "resources",
@@ -92,7 +92,7 @@ public record ScoringStrategy(
     }
 
     private static List<UtilizationShapePoint> shape(
-            ConfigFields ratio, ConfigErrors configErrors) {
+            ConfigObjectReader ratio, ConfigErrors configErrors) {
         var shape =
                 ratio.objects(
                         "shape",

@@ -24,7 +24,7 @@ final class DeviceAllocator {
     private final List<UnallocatedClaim> claims;
     private final DeviceInventory inventory;
     private final Predicate<DeviceId> taken;
-    private final DeviceSelectors selectors;
+    private final DeviceSelectorEvaluator selectors;
     private final DeviceSearchBudget searchBudget = new DeviceSearchBudget();
     private final Map<NodeDescription, Optional<String>> failureReasons = new IdentityHashMap<>();
 
@@ -35,7 +35,7 @@ final class DeviceAllocator {
             List<UnallocatedClaim> claims,
             DeviceInventory inventory,
             Predicate<DeviceId> taken,
-            DeviceSelectors selectors) {
+            DeviceSelectorEvaluator selectors) {
         this.claims = List.copyOf(claims);
         this.inventory = inventory;
         this.taken = taken;
@@ -68,7 +68,7 @@ final class DeviceAllocator {
         var choices = choose(node);
         var results = new ArrayList<AllocationResult>();
         for (int i = 0; i < claims.size(); i++) {
-            results.add(AllocationResults.of(claims.get(i), choices.get(i), node.name()));
+            results.add(AllocationResultFactory.of(claims.get(i), choices.get(i), node.name()));
         }
         return results;
     }

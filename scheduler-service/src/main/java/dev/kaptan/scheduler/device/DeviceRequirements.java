@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.device;
 
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 public record DeviceRequirements(
         @Nullable String rejection,
-        List<List<NodeTerm>> nodeSelectors,
+        List<List<ParsedNodeSelectorTerm>> nodeSelectors,
         Function<NodeDescription, @Nullable String> allocationFailure) {
 
     /** Upstream's reason for a claim whose devices are allocated on other Nodes. */

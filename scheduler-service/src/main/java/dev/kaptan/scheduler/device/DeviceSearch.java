@@ -23,15 +23,15 @@ final class DeviceSearch {
     private static final int COMPARISONS_PER_STEP = 8;
 
     /** A device chosen for a request. */
-    record DeviceChoice(RequestedDevices requestedDevices, PooledDevice device) {}
+    record DeviceChoice(ParsedDeviceRequest requestedDevices, PooledDevice device) {}
 
     private final List<UnallocatedClaim> claims;
     private final List<PooledDevice> devices;
     private final Predicate<DeviceId> taken;
-    private final DeviceSelectors selectors;
+    private final DeviceSelectorEvaluator selectors;
     private final DeviceSearchBudget searchBudget;
     private final List<List<DeviceChoice>> chosen = new ArrayList<>();
-    private final Map<RequestedDevices, Map<PooledDevice, Boolean>> selected =
+    private final Map<ParsedDeviceRequest, Map<PooledDevice, Boolean>> selected =
             new IdentityHashMap<>();
 
     /** The remaining counters of each pool before this search. */
@@ -45,7 +45,7 @@ final class DeviceSearch {
             List<UnallocatedClaim> claims,
             List<PooledDevice> devices,
             Predicate<DeviceId> taken,
-            DeviceSelectors selectors,
+            DeviceSelectorEvaluator selectors,
             DeviceSearchBudget searchBudget) {
         this.claims = claims;
         this.devices = devices;
@@ -73,7 +73,7 @@ final class DeviceSearch {
         if (request == requests.size()) {
             return allocateClaim(claim + 1);
         }
-        for (RequestedDevices requestedDevices : requests.get(request)) {
+        for (ParsedDeviceRequest requestedDevices : requests.get(request)) {
             boolean found =
                     requestedDevices.all()
                             ? allocateAll(claim, request, requestedDevices)
@@ -94,14 +94,14 @@ final class DeviceSearch {
      * Returns the index to start searching from. An equivalent request starts after the devices of
      * the previous one, which avoids trying equivalent permutations.
      */
-    private int startIndex(int claim, int request, RequestedDevices requestedDevices) {
+    private int startIndex(int claim, int request, ParsedDeviceRequest requestedDevices) {
         var requested = claims.get(claim);
         if (request == 0
                 || requested.requests().get(request).size() > 1
                 || requested.requests().get(request - 1).size() > 1) {
             return 0;
         }
-        RequestedDevices before = requested.requests().get(request - 1).getFirst();
+        ParsedDeviceRequest before = requested.requests().get(request - 1).getFirst();
         boolean alike =
                 before.count() > 0
                         && before.isEquivalentTo(requestedDevices)
@@ -114,7 +114,7 @@ final class DeviceSearch {
 
     /** Chooses the missing devices of a request by backtracking, trying each combination once. */
     private boolean allocateExactCount(
-            int claim, int request, RequestedDevices requestedDevices, int missing, int from) {
+            int claim, int request, ParsedDeviceRequest requestedDevices, int missing, int from) {
         if (missing == 0) {
             return allocateRequest(claim, request + 1);
         }
@@ -135,7 +135,7 @@ final class DeviceSearch {
         return false;
     }
 
-    private boolean allocateAll(int claim, int request, RequestedDevices requestedDevices) {
+    private boolean allocateAll(int claim, int request, ParsedDeviceRequest requestedDevices) {
         var own = chosen.get(claim);
         int before = own.size();
         boolean complete = true;
@@ -162,7 +162,7 @@ final class DeviceSearch {
         return false;
     }
 
-    private boolean isUsable(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+    private boolean isUsable(int claim, ParsedDeviceRequest requestedDevices, PooledDevice device) {
         searchBudget.consume(1);
         return isFree(claim, requestedDevices, device)
                 && isSelected(claim, requestedDevices, device)
@@ -172,7 +172,7 @@ final class DeviceSearch {
 
     /** Checks constraints and counters against all devices chosen so far. */
     private boolean isCompatibleWithChosen(
-            int claim, RequestedDevices requestedDevices, PooledDevice device) {
+            int claim, ParsedDeviceRequest requestedDevices, PooledDevice device) {
         var constraints = claims.get(claim).constraints();
         long rules = constraints.size() + device.consumed().size();
         int choices = chosen.stream().mapToInt(List::size).sum();
@@ -184,7 +184,7 @@ final class DeviceSearch {
     }
 
     /** Admin access may select devices in use, but each only once per claim. */
-    private boolean isFree(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+    private boolean isFree(int claim, ParsedDeviceRequest requestedDevices, PooledDevice device) {
         if (requestedDevices.admin()) {
             return !has(chosen.get(claim), device);
         }
@@ -224,7 +224,8 @@ final class DeviceSearch {
                 .reduce(Quantity.ZERO, Quantity::plus);
     }
 
-    private boolean isSelected(int claim, RequestedDevices requestedDevices, PooledDevice device) {
+    private boolean isSelected(
+            int claim, ParsedDeviceRequest requestedDevices, PooledDevice device) {
         var responses =
                 selected.computeIfAbsent(requestedDevices, unseen -> new IdentityHashMap<>());
         Boolean known = responses.get(device);
@@ -248,12 +249,12 @@ final class DeviceSearch {
     private static boolean satisfies(
             DeviceConstraint constraint,
             List<DeviceChoice> own,
-            RequestedDevices requestedDevices,
+            ParsedDeviceRequest requestedDevices,
             PooledDevice device) {
         if (!requestedDevices.isAmong(constraint.getRequests())) {
             return true;
         }
-        String name = RequestedDevices.attribute(constraint);
+        String name = ParsedDeviceRequest.attribute(constraint);
         Object value = device.attribute(name);
         boolean same = constraint.getMatchAttribute() != null;
         return value != null

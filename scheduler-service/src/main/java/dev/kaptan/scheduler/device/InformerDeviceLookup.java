@@ -7,7 +7,7 @@ import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.NodeSelectors;
 
@@ -32,8 +32,8 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private final Store<ResourceClaim> claims;
     private final Store<ResourceSlice> slices;
     private final Store<DeviceClass> classes;
-    private final AllocatedDevices ledger = new AllocatedDevices();
-    private final DeviceSelectors selectors = new DeviceSelectors();
+    private final AllocatedDeviceTracker allocatedDevices = new AllocatedDeviceTracker();
+    private final DeviceSelectorEvaluator selectors = new DeviceSelectorEvaluator();
 
     /** Counts ResourceSlice changes, to detect a stale inventory. */
     private final AtomicLong sliceChanges = new AtomicLong();
@@ -43,7 +43,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
 
     /** Must be created before the informers start and before other event handlers are added. */
     public InformerDeviceLookup(SharedInformers informers) {
-        claims = informers.of(ResourceClaim.class).handle(ledger).store();
+        claims = informers.of(ResourceClaim.class).handle(allocatedDevices).store();
         slices =
                 informers
                         .of(ResourceSlice.class)
@@ -58,9 +58,9 @@ public final class InformerDeviceLookup implements DeviceLookup {
     public DeviceRequirements of(PodInfo pod) {
         try {
             var used = claimsOf(pod);
-            var reachedFrom = new ArrayList<List<NodeTerm>>();
+            var reachedFrom = new ArrayList<List<ParsedNodeSelectorTerm>>();
             for (ResourceClaim claim : used) {
-                var allocation = AllocatedDevices.allocation(claim);
+                var allocation = AllocatedDeviceTracker.allocation(claim);
                 var terms =
                         allocation == null
                                 ? null
@@ -99,13 +99,13 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private DeviceAllocator allocator(List<ResourceClaim> used) {
         var requested =
                 used.stream()
-                        .filter(claim -> AllocatedDevices.allocation(claim) == null)
+                        .filter(claim -> AllocatedDeviceTracker.allocation(claim) == null)
                         .map(claim -> UnallocatedClaim.of(claim, name -> classes.get(null, name)))
                         .toList();
         return new DeviceAllocator(
                 requested,
                 requested.isEmpty() ? DeviceInventory.EMPTY : current(),
-                ledger::isTaken,
+                allocatedDevices::isTaken,
                 selectors);
     }
 
@@ -136,11 +136,11 @@ public final class InformerDeviceLookup implements DeviceLookup {
             return "ResourceClaim %s/%s was not created for pod %s (pod is not owner)"
                     .formatted(meta.getNamespace(), meta.getName(), pod.name());
         }
-        if (ledger.isHeldFor(meta.getUid())) {
+        if (allocatedDevices.isHeldFor(meta.getUid())) {
             return "resource claim %s/%s is in the process of being allocated"
                     .formatted(meta.getNamespace(), meta.getName());
         }
-        return AllocatedDevices.allocation(claim) == null
+        return AllocatedDeviceTracker.allocation(claim) == null
                         || ClaimReservations.contains(claim, pod.uid())
                         || ClaimReservations.mayAdd(claim, pod.uid())
                 ? null
@@ -160,15 +160,16 @@ public final class InformerDeviceLookup implements DeviceLookup {
             var allocations = new ArrayList<ClaimAllocation>();
             var devices = new HashMap<String, Set<DeviceId>>();
             for (ResourceClaim claim : used) {
-                var result = AllocatedDevices.allocation(claim) == null ? results.next() : null;
+                var result =
+                        AllocatedDeviceTracker.allocation(claim) == null ? results.next() : null;
                 allocations.add(new ClaimAllocation(claim, result));
                 if (result != null) {
                     devices.put(
                             claim.getMetadata().getUid(),
-                            AllocatedDevices.exclusiveDevices(result));
+                            AllocatedDeviceTracker.exclusiveDevices(result));
                 }
             }
-            return ledger.hold(devices) ? allocations : null;
+            return allocatedDevices.hold(devices) ? allocations : null;
         } catch (DeviceAllocationException allocationException) {
             return null;
         }
@@ -176,17 +177,17 @@ public final class InformerDeviceLookup implements DeviceLookup {
 
     /** Releases the devices held for a claim, after it was written or abandoned. */
     public void release(ResourceClaim claim) {
-        ledger.release(claim.getMetadata().getUid());
+        allocatedDevices.release(claim.getMetadata().getUid());
     }
 
     /** Returns whether the informer cache has the written version of the claim or a later one. */
     public boolean hasObserved(ResourceClaim written) {
-        return ledger.hasObserved(written);
+        return allocatedDevices.hasObserved(written);
     }
 
     /** Returns a device of a written claim that another scheduler allocated first, or null. */
     public @Nullable String conflictingDevice(ResourceClaim written) {
-        return ledger.conflictingDevice(written);
+        return allocatedDevices.conflictingDevice(written);
     }
 
     /**
@@ -201,7 +202,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     private static boolean isDeallocatable(ResourceClaim claim, String uid) {
-        var allocation = AllocatedDevices.allocation(claim);
+        var allocation = AllocatedDeviceTracker.allocation(claim);
         return allocation != null
                 && allocation.getNodeSelector() != null
                 && ClaimReservations.of(claim).stream().allMatch(user -> uid.equals(user.getUid()));

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.device;
 
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.cel.device.CelDeviceVariable;
 import dev.kaptan.cel.device.DeviceSelector;
-import dev.kaptan.cel.device.SelectableDevice;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.reader.NodeSelectors;
 
 import io.fabric8.kubernetes.api.model.NodeSelector;
@@ -33,10 +33,10 @@ final class PooledDevice {
     private final Device apiDevice;
     private final @Nullable String nodeName;
     private final @Nullable NodeSelector nodeSelector;
-    private final @Nullable List<NodeTerm> terms;
+    private final @Nullable List<ParsedNodeSelectorTerm> terms;
     private final Map<String, Quantity> consumed;
     private final Map<String, Boolean> selectorResults = new HashMap<>();
-    private @Nullable SelectableDevice selectable;
+    private @Nullable CelDeviceVariable selectable;
 
     /**
      * @param nodeName the Node that the device is local to, or null
@@ -151,10 +151,10 @@ final class PooledDevice {
         return known;
     }
 
-    private SelectableDevice selectable() {
+    private CelDeviceVariable selectable() {
         if (selectable == null) {
             var created =
-                    new SelectableDevice(
+                    new CelDeviceVariable(
                             id.driver(),
                             Boolean.TRUE.equals(apiDevice.getAllowMultipleAllocations()));
             if (apiDevice.getAttributes() != null) {
@@ -172,7 +172,7 @@ final class PooledDevice {
         return selectable;
     }
 
-    private static void add(SelectableDevice device, String name, DeviceAttribute attribute) {
+    private static void add(CelDeviceVariable device, String name, DeviceAttribute attribute) {
         if (attribute.getVersion() != null) {
             device.version(name, attribute.getVersion());
         } else {
@@ -189,7 +189,7 @@ final class PooledDevice {
             return attribute.getInts();
         }
         return attribute.getBools().isEmpty()
-                ? attribute.getVersions().stream().map(SelectableDevice::versionOf).toList()
+                ? attribute.getVersions().stream().map(CelDeviceVariable::versionOf).toList()
                 : attribute.getBools();
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 record UnallocatedClaim(
         ResourceClaim claim,
-        List<List<RequestedDevices>> requests,
+        List<List<ParsedDeviceRequest>> requests,
         Map<String, DeviceClass> classes) {
 
     UnallocatedClaim {
@@ -37,13 +37,13 @@ record UnallocatedClaim(
             ResourceClaim claim, Function<String, @Nullable DeviceClass> classes) {
         var requests =
                 claim.getSpec().getDevices() == null
-                        ? List.<List<RequestedDevices>>of()
+                        ? List.<List<ParsedDeviceRequest>>of()
                         : claim.getSpec().getDevices().getRequests().stream()
-                                .map(RequestedDevices::alternatives)
+                                .map(ParsedDeviceRequest::alternatives)
                                 .toList();
         var known = new HashMap<String, DeviceClass>();
-        for (List<RequestedDevices> alternatives : requests) {
-            for (RequestedDevices requestedDevices : alternatives) {
+        for (List<ParsedDeviceRequest> alternatives : requests) {
+            for (ParsedDeviceRequest requestedDevices : alternatives) {
                 DeviceClass found = classes.apply(requestedDevices.className());
                 if (found == null) {
                     throw new DeviceAllocationException(
@@ -61,7 +61,7 @@ record UnallocatedClaim(
         return claim.getMetadata().getNamespace() + "/" + claim.getMetadata().getName();
     }
 
-    DeviceClass classOf(RequestedDevices requestedDevices) {
+    DeviceClass classOf(ParsedDeviceRequest requestedDevices) {
         return Objects.requireNonNull(classes.get(requestedDevices.className()));
     }
 

@@ -129,13 +129,13 @@ public final class Preemption {
     }
 
     private List<Integer> sample(Diagnosis diagnosis) {
-        List<Integer> crowded = diagnosis.preemptionCandidates();
+        List<Integer> candidateIndexes = diagnosis.preemptionCandidates();
         int enough = Math.max(minCandidates, (int) ((long) diagnosis.nodes() * percentage / 100));
-        if (crowded.size() <= enough) {
-            return crowded;
+        if (candidateIndexes.size() <= enough) {
+            return candidateIndexes;
         }
-        var rotated = new ArrayList<>(crowded);
-        Collections.rotate(rotated, random.nextInt(crowded.size()));
+        var rotated = new ArrayList<>(candidateIndexes);
+        Collections.rotate(rotated, random.nextInt(candidateIndexes.size()));
         return rotated.subList(0, enough);
     }
 
@@ -143,9 +143,9 @@ public final class Preemption {
         if (diagnosis.nodes() == 0) {
             return "";
         }
-        int hopeless = diagnosis.nodes() - diagnosis.preemptionCandidates().size();
-        if (hopeless > 0) {
-            reasons.merge(NOT_HELPFUL, hopeless, Integer::sum);
+        int unresolvableNodes = diagnosis.nodes() - diagnosis.preemptionCandidates().size();
+        if (unresolvableNodes > 0) {
+            reasons.merge(NOT_HELPFUL, unresolvableNodes, Integer::sum);
         }
         return "preemption: " + Diagnosis.formatReasons(diagnosis.nodes(), reasons);
     }
@@ -167,11 +167,11 @@ public final class Preemption {
             return null;
         }
         if (runFilters(rules, cluster.without(index, lowerPriority), index)
-                instanceof FilterResult.Rejected why) {
-            why.reasons().forEach(reason -> reasons.merge(reason, 1, Integer::sum));
+                instanceof FilterResult.Rejected rejected) {
+            rejected.reasons().forEach(reason -> reasons.merge(reason, 1, Integer::sum));
             return null;
         }
-        var pdbViolations = PdbViolations.violatingPods(lowerPriority, budgets);
+        var pdbViolations = PdbViolationFinder.violatingPods(lowerPriority, budgets);
         var victims = victims(rules, cluster, index, protectedFirst(lowerPriority, pdbViolations));
         int broken =
                 (int) victims.stream().filter(one -> pdbViolations.contains(one.uid())).count();
@@ -221,8 +221,8 @@ public final class Preemption {
             var check = preemptionFilter.in(cluster);
             if (check != null
                     && check.check(cluster.nodes().get(index))
-                            instanceof FilterResult.Rejected why) {
-                return why;
+                            instanceof FilterResult.Rejected rejected) {
+                return rejected;
             }
         }
         return FilterResult.FEASIBLE;

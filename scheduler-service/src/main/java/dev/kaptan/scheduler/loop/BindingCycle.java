@@ -27,7 +27,7 @@ final class BindingCycle {
 
     private final SchedulerCache cluster;
     private final BlockingSchedulingQueue schedulingQueue;
-    private final SchedulerPorts ports;
+    private final SchedulerApiWriters ports;
     private final SchedulerMetrics metrics;
     private final Executor executor;
     private final Semaphore permits;
@@ -35,7 +35,7 @@ final class BindingCycle {
     BindingCycle(
             SchedulerCache cluster,
             BlockingSchedulingQueue schedulingQueue,
-            SchedulerPorts ports,
+            SchedulerApiWriters ports,
             SchedulerMetrics metrics,
             ApiExecutor apiExecutor) {
         this.cluster = cluster;

@@ -47,7 +47,7 @@ public final class Scheduler {
             String name,
             SchedulingAlgorithm schedulingAlgorithm,
             Preemption preemption,
-            SchedulerPorts ports,
+            SchedulerApiWriters ports,
             ApiExecutor apiExecutor,
             SchedulerMetrics metrics,
             InstantSource clock) {
@@ -68,7 +68,7 @@ public final class Scheduler {
     public Scheduler(
             Map<String, SchedulingProfile> profiles,
             Backoff backOff,
-            SchedulerPorts ports,
+            SchedulerApiWriters ports,
             ApiExecutor apiExecutor,
             SchedulerMetrics metrics,
             InstantSource clock) {
@@ -113,8 +113,8 @@ public final class Scheduler {
                         bindingCycle.handleUnschedulable(
                                 pod, diagnosis, preempt(profile, complete, snapshot, diagnosis));
             }
-        } catch (ExtenderException silent) {
-            bindingCycle.fail(pod, String.valueOf(silent.getMessage()));
+        } catch (ExtenderException failure) {
+            bindingCycle.fail(pod, String.valueOf(failure.getMessage()));
         } catch (RuntimeException
                 | StackOverflowError bug) { // a failure for one Pod must not stop the loop
             LOG.error("scheduling {} failed", pod.name(), bug);

@@ -11,9 +11,9 @@ import java.util.Set;
  * @param namespaceSelector selects additional namespaces by label
  */
 public record AffinityTerm(
-        PodSelector pods,
+        ParsedLabelSelector pods,
         Set<String> namespaces,
-        PodSelector namespaceSelector,
+        ParsedLabelSelector namespaceSelector,
         String topologyKey) {
 
     public AffinityTerm {

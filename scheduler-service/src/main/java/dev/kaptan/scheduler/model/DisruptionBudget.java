@@ -7,7 +7,8 @@ import java.util.Set;
  *
  * @param disruptedPods the names of the Pods already counted as disrupted
  */
-public record DisruptionBudget(PodSelector selector, int allowed, Set<String> disruptedPods) {
+public record DisruptionBudget(
+        ParsedLabelSelector selector, int allowed, Set<String> disruptedPods) {
 
     public DisruptionBudget {
         disruptedPods = Set.copyOf(disruptedPods);

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.model;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Taint;
 
 import java.util.List;
@@ -18,7 +18,7 @@ public record NodeDescription(
         List<Taint> taints,
         boolean unschedulable,
         Readiness readiness,
-        Resources allocatable,
+        ComputeResourceAmounts allocatable,
         int maxPods,
         Map<String, Long> images) {
 

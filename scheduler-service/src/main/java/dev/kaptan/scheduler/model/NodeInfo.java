@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.model;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public final class NodeInfo {
 
     private final NodeDescription description;
     private final PodInfo[] pods;
-    private final Resources requested;
+    private final ComputeResourceAmounts requested;
     private final long scoredCpuMillis;
     private final long scoredMemoryBytes;
     private final List<HostPort> hostPorts;
@@ -24,7 +24,7 @@ public final class NodeInfo {
     private NodeInfo(
             NodeDescription description,
             PodInfo[] pods,
-            Resources requested,
+            ComputeResourceAmounts requested,
             long scoredCpuMillis,
             long scoredMemoryBytes,
             List<HostPort> hostPorts,
@@ -39,7 +39,14 @@ public final class NodeInfo {
     }
 
     public static NodeInfo empty(NodeDescription description) {
-        return new NodeInfo(description, new PodInfo[0], Resources.NONE, 0, 0, List.of(), Map.of());
+        return new NodeInfo(
+                description,
+                new PodInfo[0],
+                ComputeResourceAmounts.NONE,
+                0,
+                0,
+                List.of(),
+                Map.of());
     }
 
     public NodeInfo withDescription(NodeDescription changed) {
@@ -118,7 +125,7 @@ public final class NodeInfo {
         return pods.length;
     }
 
-    public Resources requested() {
+    public ComputeResourceAmounts requested() {
         return requested;
     }
 

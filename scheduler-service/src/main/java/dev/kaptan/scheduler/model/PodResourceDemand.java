@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.model;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import java.util.List;
 
@@ -10,14 +10,14 @@ import java.util.List;
  * still spread.
  */
 public record PodResourceDemand(
-        Resources requests,
+        ComputeResourceAmounts requests,
         long scoredCpuMillis,
         long scoredMemoryBytes,
         List<HostPort> hostPorts,
         List<String> images) {
 
     public static final PodResourceDemand NONE =
-            new PodResourceDemand(Resources.NONE, 0, 0, List.of(), List.of());
+            new PodResourceDemand(ComputeResourceAmounts.NONE, 0, 0, List.of(), List.of());
 
     public PodResourceDemand {
         hostPorts = List.copyOf(hostPorts);

@@ -19,8 +19,8 @@ import java.util.Map;
  */
 public record SchedulingConstraints(
         Map<String, String> nodeSelector,
-        @Nullable List<NodeTerm> requiredTerms,
-        List<NodeTerm.Preferred> preferredTerms,
+        @Nullable List<ParsedNodeSelectorTerm> requiredTerms,
+        List<ParsedNodeSelectorTerm.Preferred> preferredTerms,
         List<Toleration> tolerations,
         PodAffinityTerms podAffinity,
         List<VolumeClaimReference> claims,
@@ -41,8 +41,8 @@ public record SchedulingConstraints(
     /** Creates the constraints of a Pod without ResourceClaims. */
     public SchedulingConstraints(
             Map<String, String> nodeSelector,
-            @Nullable List<NodeTerm> requiredTerms,
-            List<NodeTerm.Preferred> preferredTerms,
+            @Nullable List<ParsedNodeSelectorTerm> requiredTerms,
+            List<ParsedNodeSelectorTerm.Preferred> preferredTerms,
             List<Toleration> tolerations,
             PodAffinityTerms podAffinity,
             List<VolumeClaimReference> claims) {
@@ -59,8 +59,8 @@ public record SchedulingConstraints(
     /** Creates the constraints of a Pod without PersistentVolumeClaims and ResourceClaims. */
     public SchedulingConstraints(
             Map<String, String> nodeSelector,
-            @Nullable List<NodeTerm> requiredTerms,
-            List<NodeTerm.Preferred> preferredTerms,
+            @Nullable List<ParsedNodeSelectorTerm> requiredTerms,
+            List<ParsedNodeSelectorTerm.Preferred> preferredTerms,
             List<Toleration> tolerations,
             PodAffinityTerms podAffinity) {
         this(nodeSelector, requiredTerms, preferredTerms, tolerations, podAffinity, List.of());

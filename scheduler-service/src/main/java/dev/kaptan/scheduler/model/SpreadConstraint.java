@@ -15,7 +15,7 @@ public record SpreadConstraint(
         int maxSkew,
         String topologyKey,
         boolean required,
-        PodSelector pods,
+        ParsedLabelSelector pods,
         int minDomains,
         boolean honorsAffinity,
         boolean honorsTaints) {

@@ -5,7 +5,7 @@ import dev.kaptan.scheduler.framework.FilterPlugin;
 import dev.kaptan.scheduler.framework.FilterResult;
 import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
@@ -16,14 +16,14 @@ public final class AddedNodeAffinity implements FilterPlugin {
     private static final FilterResult REJECTED =
             FilterResult.unresolvable("node(s) didn't match scheduler-enforced node affinity");
 
-    private final List<NodeTerm> terms;
+    private final List<ParsedNodeSelectorTerm> terms;
 
     /**
      * Creates the filter.
      *
      * @param terms the node selector terms, one of which must match
      */
-    public AddedNodeAffinity(List<NodeTerm> terms) {
+    public AddedNodeAffinity(List<ParsedNodeSelectorTerm> terms) {
         this.terms = List.copyOf(terms);
     }
 

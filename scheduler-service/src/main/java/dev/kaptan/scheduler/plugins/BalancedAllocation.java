@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
@@ -27,13 +27,13 @@ public final class BalancedAllocation implements ScorePlugin {
     /** Pods without requests do not affect the balance. */
     @Override
     public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
-        Resources requested = pod.demand().requests();
+        ComputeResourceAmounts requested = pod.demand().requests();
         return requested.cpuMillis() > 0 || requested.memoryBytes() > 0;
     }
 
     @Override
     public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        Resources requested = pod.demand().requests();
+        ComputeResourceAmounts requested = pod.demand().requests();
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(requested, feasible.get(i));
@@ -41,9 +41,9 @@ public final class BalancedAllocation implements ScorePlugin {
         return scores;
     }
 
-    static long score(Resources requested, NodeInfo node) {
-        Resources total = node.description().allocatable();
-        Resources taken = node.requested();
+    static long score(ComputeResourceAmounts requested, NodeInfo node) {
+        ComputeResourceAmounts total = node.description().allocatable();
+        ComputeResourceAmounts taken = node.requested();
         double cpu = share(taken.cpuMillis() + requested.cpuMillis(), total.cpuMillis());
         double memory = share(taken.memoryBytes() + requested.memoryBytes(), total.memoryBytes());
         return (long) ((1 - Math.abs(cpu - memory) / 2) * MAX_SCORE);

@@ -36,10 +36,10 @@ public final class DynamicResources implements FilterPlugin {
         if (pod.rules().devices().isEmpty()) {
             return null;
         }
-        var demand = devices.of(pod);
-        return demand.rejection() == null
-                ? node -> fits(demand, node.description())
-                : new NodePredicate.RejectAll(demand.rejection());
+        var requirements = devices.of(pod);
+        return requirements.rejection() == null
+                ? node -> fits(requirements, node.description())
+                : new NodePredicate.RejectAll(requirements.rejection());
     }
 
     /** Returns false, because preempting a Pod does not free its claims' devices. */
@@ -48,11 +48,11 @@ public final class DynamicResources implements FilterPlugin {
         return false;
     }
 
-    private static FilterResult fits(DeviceRequirements demand, NodeDescription node) {
-        if (!demand.isAvailableOn(node)) {
+    private static FilterResult fits(DeviceRequirements requirements, NodeDescription node) {
+        if (!requirements.isAvailableOn(node)) {
             return NOT_AVAILABLE_ON_NODE;
         }
-        var lack = demand.allocationFailure().apply(node);
+        var lack = requirements.allocationFailure().apply(node);
         return lack == null ? FilterResult.FEASIBLE : FilterResult.unresolvable(lack);
     }
 

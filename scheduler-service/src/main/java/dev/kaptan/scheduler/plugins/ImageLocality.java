@@ -51,16 +51,16 @@ public final class ImageLocality implements ScorePlugin {
 
     private static long score(List<String> images, NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Long> there = node.description().images();
-        long worth = 0;
+        long imageScore = 0;
         for (String image : images) {
             long size = there.getOrDefault(image, 0L);
             if (size > 0) {
                 int nodes = cluster.nodesByImage().getOrDefault(image, 0);
-                worth += size * nodes / cluster.nodes().size();
+                imageScore += size * nodes / cluster.nodes().size();
             }
         }
         long most = MAX_CONTAINER_THRESHOLD * images.size();
-        long bounded = Math.clamp(worth, MIN_THRESHOLD, most);
+        long bounded = Math.clamp(imageScore, MIN_THRESHOLD, most);
         return MAX_SCORE * (bounded - MIN_THRESHOLD) / (most - MIN_THRESHOLD);
     }
 

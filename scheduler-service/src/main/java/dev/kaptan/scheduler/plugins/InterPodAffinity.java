@@ -38,14 +38,14 @@ public final class InterPodAffinity implements FilterPlugin {
     @Override
     public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         PodAffinityTerms affinityTerms = pod.rules().podAffinity();
-        TopologyScores existingAntiAffinity = existingAntiAffinityCounts(pod, cluster);
+        TopologyDomainWeights existingAntiAffinity = existingAntiAffinityCounts(pod, cluster);
         if (affinityTerms.requiredAffinity().isEmpty()
                 && affinityTerms.requiredAntiAffinity().isEmpty()
                 && existingAntiAffinity.isEmpty()) {
             return null;
         }
-        TopologyScores affinityCounts = new TopologyScores();
-        TopologyScores antiAffinityCounts = new TopologyScores();
+        TopologyDomainWeights affinityCounts = new TopologyDomainWeights();
+        TopologyDomainWeights antiAffinityCounts = new TopologyDomainWeights();
         collect(affinityTerms, cluster, affinityCounts, antiAffinityCounts);
         boolean mayBeFirst =
                 affinityCounts.isEmpty()
@@ -66,8 +66,9 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     /** Returns the topology domains with an existing Pod whose anti-affinity matches this Pod. */
-    private static TopologyScores existingAntiAffinityCounts(PodInfo pod, ClusterSnapshot cluster) {
-        var existingAntiAffinity = new TopologyScores();
+    private static TopologyDomainWeights existingAntiAffinityCounts(
+            PodInfo pod, ClusterSnapshot cluster) {
+        var existingAntiAffinity = new TopologyDomainWeights();
         for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
             for (AffinityTerm term : resident.pod().rules().podAffinity().requiredAntiAffinity()) {
                 if (term.matches(pod, cluster.namespaceLabels())) {
@@ -81,8 +82,8 @@ public final class InterPodAffinity implements FilterPlugin {
     private static void collect(
             PodAffinityTerms affinityTerms,
             ClusterSnapshot cluster,
-            TopologyScores affinityCounts,
-            TopologyScores antiAffinityCounts) {
+            TopologyDomainWeights affinityCounts,
+            TopologyDomainWeights antiAffinityCounts) {
         if (affinityTerms.requiredAffinity().isEmpty()
                 && affinityTerms.requiredAntiAffinity().isEmpty()) {
             return;
@@ -107,8 +108,8 @@ public final class InterPodAffinity implements FilterPlugin {
             Map<String, Map<String, String>> namespaceLabels,
             NodeInfo node,
             PodInfo other,
-            TopologyScores affinityCounts,
-            TopologyScores antiAffinityCounts) {
+            TopologyDomainWeights affinityCounts,
+            TopologyDomainWeights antiAffinityCounts) {
         boolean matchesAffinity =
                 affinityTerms.requiredAffinity().stream()
                         .allMatch(term -> term.matches(other, namespaceLabels));
@@ -130,7 +131,7 @@ public final class InterPodAffinity implements FilterPlugin {
      */
     private static boolean satisfiesAffinity(
             List<AffinityTerm> terms,
-            TopologyScores affinityCounts,
+            TopologyDomainWeights affinityCounts,
             boolean mayBeFirst,
             NodeInfo node) {
         for (AffinityTerm term : terms) {
@@ -144,7 +145,7 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     private static boolean satisfiesAntiAffinity(
-            List<AffinityTerm> terms, TopologyScores antiAffinityCounts, NodeInfo node) {
+            List<AffinityTerm> terms, TopologyDomainWeights antiAffinityCounts, NodeInfo node) {
         for (AffinityTerm term : terms) {
             if (antiAffinityCounts.of(term.topologyKey(), node.description()) > 0) {
                 return false;

@@ -54,7 +54,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
 
     @Override
     public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        var topologyScores = new TopologyScores();
+        var topologyScores = new TopologyDomainWeights();
         addIncomingPodTerms(pod.rules().podAffinity(), cluster, topologyScores);
         addExistingPodTerms(pod, cluster, topologyScores);
         long[] sums = new long[feasible.size()];
@@ -67,7 +67,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
     private static void addIncomingPodTerms(
             PodAffinityTerms affinityTerms,
             ClusterSnapshot cluster,
-            TopologyScores topologyScores) {
+            TopologyDomainWeights topologyScores) {
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size() && !affinityTerms.preferred().isEmpty(); i++) {
             NodeInfo node = nodes.get(i);
@@ -84,7 +84,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
     }
 
     private void addExistingPodTerms(
-            PodInfo pod, ClusterSnapshot cluster, TopologyScores topologyScores) {
+            PodInfo pod, ClusterSnapshot cluster, TopologyDomainWeights topologyScores) {
         for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
             PodAffinityTerms theirs = resident.pod().rules().podAffinity();
             for (AffinityTerm.Weighted preferred : ignoresPreferences ? NONE : theirs.preferred()) {
@@ -108,7 +108,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
             PodInfo pod,
             ClusterSnapshot.PodOnNode resident,
             ClusterSnapshot cluster,
-            TopologyScores topologyScores) {
+            TopologyDomainWeights topologyScores) {
         if (term.matches(pod, cluster.namespaceLabels())) {
             topologyScores.add(term.topologyKey(), resident.node(), weight);
         }

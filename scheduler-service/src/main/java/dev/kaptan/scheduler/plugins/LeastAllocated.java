@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
@@ -37,7 +37,7 @@ public final class LeastAllocated implements ScorePlugin {
     }
 
     static long score(PodResourceDemand demand, NodeInfo node) {
-        Resources total = node.description().allocatable();
+        ComputeResourceAmounts total = node.description().allocatable();
         long cpu = left(node.scoredCpuMillis() + demand.scoredCpuMillis(), total.cpuMillis());
         long memory =
                 left(node.scoredMemoryBytes() + demand.scoredMemoryBytes(), total.memoryBytes());

@@ -7,7 +7,7 @@ import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 
@@ -51,7 +51,8 @@ public final class NodeAffinity implements FilterPlugin {
         return isNamed(rules.requiredTerms(), node.description()) ? REJECTED : NOT_NAMED;
     }
 
-    private static boolean isNamed(@Nullable List<NodeTerm> terms, NodeDescription node) {
+    private static boolean isNamed(
+            @Nullable List<ParsedNodeSelectorTerm> terms, NodeDescription node) {
         return terms == null
                 || terms.isEmpty()
                 || terms.stream().anyMatch(term -> term.matchesFields(node));
@@ -61,7 +62,8 @@ public final class NodeAffinity implements FilterPlugin {
         return node.labels().entrySet().containsAll(selector.entrySet());
     }
 
-    private static boolean oneMatches(@Nullable List<NodeTerm> terms, NodeDescription node) {
+    private static boolean oneMatches(
+            @Nullable List<ParsedNodeSelectorTerm> terms, NodeDescription node) {
         return terms == null || terms.stream().anyMatch(term -> term.matches(node));
     }
 

@@ -4,14 +4,14 @@ import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.ScoreNormalization;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
 /** Scores Nodes by the total weight of the preferred node affinity terms that they match. */
 public final class NodeAffinityScore implements ScorePlugin {
-    private final List<NodeTerm.Preferred> added;
+    private final List<ParsedNodeSelectorTerm.Preferred> added;
 
     public NodeAffinityScore() {
         this(List.of());
@@ -22,7 +22,7 @@ public final class NodeAffinityScore implements ScorePlugin {
      *
      * @param added the terms that apply to every Pod of the profile
      */
-    public NodeAffinityScore(List<NodeTerm.Preferred> added) {
+    public NodeAffinityScore(List<ParsedNodeSelectorTerm.Preferred> added) {
         this.added = List.copyOf(added);
     }
 
@@ -52,9 +52,9 @@ public final class NodeAffinityScore implements ScorePlugin {
         return ScoreNormalization.highestIsBest(matched);
     }
 
-    private static long weightMatched(List<NodeTerm.Preferred> terms, NodeInfo node) {
+    private static long weightMatched(List<ParsedNodeSelectorTerm.Preferred> terms, NodeInfo node) {
         long sum = 0;
-        for (NodeTerm.Preferred preferred : terms) {
+        for (ParsedNodeSelectorTerm.Preferred preferred : terms) {
             if (preferred.term().matches(node.description())) {
                 sum += preferred.weight();
             }

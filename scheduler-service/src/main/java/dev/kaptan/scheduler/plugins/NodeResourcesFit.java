@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.framework.FilterPlugin;
 import dev.kaptan.scheduler.framework.FilterResult;
@@ -38,17 +38,17 @@ public final class NodeResourcesFit implements FilterPlugin {
 
     @Override
     public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        Resources requested = withoutIgnored(pod.demand().requests());
+        ComputeResourceAmounts requested = withoutIgnored(pod.demand().requests());
         return node -> fits(requested, node);
     }
 
-    private Resources withoutIgnored(Resources requested) {
+    private ComputeResourceAmounts withoutIgnored(ComputeResourceAmounts requested) {
         if (ignored.isEmpty() || requested.extended().isEmpty()) {
             return requested;
         }
         var extended = new HashMap<>(requested.extended());
         extended.keySet().removeIf(this::isIgnored);
-        return new Resources(
+        return new ComputeResourceAmounts(
                 requested.cpuMillis(),
                 requested.memoryBytes(),
                 requested.ephemeralBytes(),
@@ -63,13 +63,13 @@ public final class NodeResourcesFit implements FilterPlugin {
         return fits(pod.demand().requests(), node);
     }
 
-    private static FilterResult fits(Resources requested, NodeInfo node) {
+    private static FilterResult fits(ComputeResourceAmounts requested, NodeInfo node) {
         return hasCapacity(requested, node) ? FilterResult.FEASIBLE : explain(requested, node);
     }
 
-    private static boolean hasCapacity(Resources requested, NodeInfo node) {
-        Resources total = node.description().allocatable();
-        Resources taken = node.requested();
+    private static boolean hasCapacity(ComputeResourceAmounts requested, NodeInfo node) {
+        ComputeResourceAmounts total = node.description().allocatable();
+        ComputeResourceAmounts taken = node.requested();
         return node.podCount() < node.description().maxPods()
                 && isSufficient(requested.cpuMillis(), taken.cpuMillis(), total.cpuMillis())
                 && isSufficient(requested.memoryBytes(), taken.memoryBytes(), total.memoryBytes())
@@ -85,7 +85,9 @@ public final class NodeResourcesFit implements FilterPlugin {
     }
 
     private static List<String> insufficientExtended(
-            Resources requested, Resources taken, Resources total) {
+            ComputeResourceAmounts requested,
+            ComputeResourceAmounts taken,
+            ComputeResourceAmounts total) {
         return requested.extended().keySet().stream()
                 .filter(name ->
                         !isSufficient(
@@ -95,9 +97,9 @@ public final class NodeResourcesFit implements FilterPlugin {
                 .toList();
     }
 
-    private static FilterResult explain(Resources requested, NodeInfo node) {
-        Resources total = node.description().allocatable();
-        Resources taken = node.requested();
+    private static FilterResult explain(ComputeResourceAmounts requested, NodeInfo node) {
+        ComputeResourceAmounts total = node.description().allocatable();
+        ComputeResourceAmounts taken = node.requested();
         var reasons = new ArrayList<String>();
         if (node.podCount() >= node.description().maxPods()) {
             reasons.add("Too many pods");
@@ -117,13 +119,13 @@ public final class NodeResourcesFit implements FilterPlugin {
         return new FilterResult.Rejected(reasons, fitsOnEmptyNode(requested, node));
     }
 
-    private static boolean fitsOnEmptyNode(Resources requested, NodeInfo node) {
-        Resources total = node.description().allocatable();
+    private static boolean fitsOnEmptyNode(ComputeResourceAmounts requested, NodeInfo node) {
+        ComputeResourceAmounts total = node.description().allocatable();
         return node.description().maxPods() > 0
                 && isSufficient(requested.cpuMillis(), 0, total.cpuMillis())
                 && isSufficient(requested.memoryBytes(), 0, total.memoryBytes())
                 && isSufficient(requested.ephemeralBytes(), 0, total.ephemeralBytes())
-                && insufficientExtended(requested, Resources.NONE, total).isEmpty();
+                && insufficientExtended(requested, ComputeResourceAmounts.NONE, total).isEmpty();
     }
 
     @Override

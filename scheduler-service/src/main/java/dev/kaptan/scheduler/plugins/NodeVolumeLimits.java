@@ -8,7 +8,7 @@ import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.volume.CsiVolumeId;
-import dev.kaptan.scheduler.volume.CsiVolumeLimits;
+import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +21,9 @@ public final class NodeVolumeLimits implements FilterPlugin {
     private static final FilterResult FULL =
             FilterResult.rejected("node(s) exceed max volume count");
 
-    private final CsiVolumeLimits limits;
+    private final CsiVolumeLimitLookup limits;
 
-    public NodeVolumeLimits(CsiVolumeLimits limits) {
+    public NodeVolumeLimits(CsiVolumeLimitLookup limits) {
         this.limits = limits;
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 
@@ -14,9 +14,9 @@ record ResourceUtilization(long taken, long total) {
      */
     static ResourceUtilization of(
             String name, PodResourceDemand demand, NodeInfo node, boolean useDefaultRequests) {
-        Resources total = node.description().allocatable();
-        Resources taken = node.requested();
-        Resources requested = demand.requests();
+        ComputeResourceAmounts total = node.description().allocatable();
+        ComputeResourceAmounts taken = node.requested();
+        ComputeResourceAmounts requested = demand.requests();
         return switch (name) {
             case "cpu" ->
                     new ResourceUtilization(

@@ -2,9 +2,9 @@ package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.scheduler.config.DefaultSpreadConstraint;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
@@ -30,7 +30,7 @@ public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
         if (!pod.rules().podAffinity().spread().isEmpty()) {
             return pod;
         }
-        var siblings = new PodSelector(lookup.of(pod));
+        var siblings = new ParsedLabelSelector(lookup.of(pod));
         if (siblings.requirements().isEmpty()) {
             return pod;
         }
@@ -38,7 +38,8 @@ public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
         return pod.with(with(pod.rules(), spread));
     }
 
-    private static SpreadConstraint constraint(DefaultSpreadConstraint each, PodSelector siblings) {
+    private static SpreadConstraint constraint(
+            DefaultSpreadConstraint each, ParsedLabelSelector siblings) {
         return new SpreadConstraint(
                 each.maxSkew(), each.topologyKey(), each.required(), siblings, 1, true, false);
     }

@@ -3,7 +3,7 @@ package dev.kaptan.scheduler.plugins;
 import dev.kaptan.scheduler.device.DeviceLookup;
 import dev.kaptan.scheduler.framework.FilterPlugin;
 import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.volume.CsiVolumeLimits;
+import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import java.util.List;
@@ -20,16 +20,16 @@ public final class StandardPlugins {
 
     /** Returns the filters for a cluster without CSI drivers. */
     public static List<FilterPlugin> filters(VolumeLookup volumes) {
-        return filters(volumes, CsiVolumeLimits.NONE);
+        return filters(volumes, CsiVolumeLimitLookup.NONE);
     }
 
     /** Returns the filters for a cluster without ResourceClaims. */
-    public static List<FilterPlugin> filters(VolumeLookup volumes, CsiVolumeLimits limits) {
+    public static List<FilterPlugin> filters(VolumeLookup volumes, CsiVolumeLimitLookup limits) {
         return filters(volumes, limits, DeviceLookup.NONE);
     }
 
     public static List<FilterPlugin> filters(
-            VolumeLookup volumes, CsiVolumeLimits limits, DeviceLookup devices) {
+            VolumeLookup volumes, CsiVolumeLimitLookup limits, DeviceLookup devices) {
         return List.of(
                 new NodeUnschedulable(),
                 new NodeName(),

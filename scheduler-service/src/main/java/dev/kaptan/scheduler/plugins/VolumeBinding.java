@@ -42,24 +42,24 @@ public final class VolumeBinding implements FilterPlugin {
         if (pod.rules().claims().isEmpty()) {
             return null;
         }
-        var demand = volumes.of(pod);
-        return demand.rejection() == null
-                ? node -> fits(demand, node.description())
-                : new NodePredicate.RejectAll(demand.rejection());
+        var requirements = volumes.of(pod);
+        return requirements.rejection() == null
+                ? node -> fits(requirements, node.description())
+                : new NodePredicate.RejectAll(requirements.rejection());
     }
 
-    private static FilterResult fits(VolumeRequirements demand, NodeDescription node) {
-        if (!demand.isAccessibleFrom(node)) {
+    private static FilterResult fits(VolumeRequirements requirements, NodeDescription node) {
+        if (!requirements.isAccessibleFrom(node)) {
             return NODE_CONFLICT;
         }
-        var choices = demand.choose(node);
+        var choices = requirements.choose(node);
         if (choices == null) {
             return NO_VOLUME;
         }
         if (!VolumeRequirements.hasCapacity(choices, node)) {
             return NO_SPACE;
         }
-        return demand.inZoneOf(node) ? FilterResult.FEASIBLE : OTHER_ZONE;
+        return requirements.inZoneOf(node) ? FilterResult.FEASIBLE : OTHER_ZONE;
     }
 
     @Override

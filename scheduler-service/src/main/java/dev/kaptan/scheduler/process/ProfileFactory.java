@@ -26,7 +26,7 @@ import dev.kaptan.scheduler.plugins.ResourceAllocationScore;
 import dev.kaptan.scheduler.plugins.SpreadConstraintDefaulter;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.reader.NodeSelectors;
-import dev.kaptan.scheduler.volume.CsiVolumeLimits;
+import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class ProfileFactory {
     private static final String READY = "NodeReady";
 
     private final VolumeLookup volumes;
-    private final CsiVolumeLimits limits;
+    private final CsiVolumeLimitLookup limits;
     private final DeviceLookup devices;
     private final DisruptionBudgetLookup budgets;
     private final DefaultSelectorLookup siblings;
@@ -54,7 +54,7 @@ final class ProfileFactory {
 
     ProfileFactory(
             VolumeLookup volumes,
-            CsiVolumeLimits limits,
+            CsiVolumeLimitLookup limits,
             DeviceLookup devices,
             DisruptionBudgetLookup budgets,
             DefaultSelectorLookup siblings,

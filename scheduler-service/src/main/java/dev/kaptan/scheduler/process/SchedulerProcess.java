@@ -10,14 +10,14 @@ import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.api.ApiBinder;
 import dev.kaptan.scheduler.api.ApiDeviceBinder;
 import dev.kaptan.scheduler.api.ApiEvictor;
-import dev.kaptan.scheduler.api.ApiReporter;
+import dev.kaptan.scheduler.api.ApiSchedulingReporter;
 import dev.kaptan.scheduler.api.ApiVolumeBinder;
 import dev.kaptan.scheduler.api.ExtenderBinder;
 import dev.kaptan.scheduler.api.ExtenderClient;
 import dev.kaptan.scheduler.api.HttpExtender;
-import dev.kaptan.scheduler.api.InformerBindings;
 import dev.kaptan.scheduler.api.InformerDefaultSelectorLookup;
 import dev.kaptan.scheduler.api.InformerDisruptionBudgetLookup;
+import dev.kaptan.scheduler.api.InformerHandlerRegistrar;
 import dev.kaptan.scheduler.api.ResourceClaimWriter;
 import dev.kaptan.scheduler.api.TracedBinder;
 import dev.kaptan.scheduler.config.ExtenderSettings;
@@ -26,8 +26,8 @@ import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
 import dev.kaptan.scheduler.loop.ApiExecutor;
 import dev.kaptan.scheduler.loop.Binder;
 import dev.kaptan.scheduler.loop.Scheduler;
+import dev.kaptan.scheduler.loop.SchedulerApiWriters;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
-import dev.kaptan.scheduler.loop.SchedulerPorts;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.volume.InformerCsiVolumeLimits;
@@ -83,7 +83,7 @@ public final class SchedulerProcess implements AutoCloseable {
         this.informers = informers;
         this.scheduler = scheduler(settings, client, events, trace, meters, clock);
         this.election = election == null ? null : elector(election, client, clock);
-        InformerBindings.connect(informers, scheduler.eventHandlers());
+        InformerHandlerRegistrar.connect(informers, scheduler.eventHandlers());
     }
 
     private Scheduler scheduler(
@@ -114,10 +114,10 @@ public final class SchedulerProcess implements AutoCloseable {
         return new Scheduler(
                 profiles,
                 Backoff.exponential(config.initialBackoff(), config.maxBackoff()),
-                new SchedulerPorts(
+                new SchedulerApiWriters(
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),
-                        new ApiReporter(client, events, clock),
+                        new ApiSchedulingReporter(client, events, clock),
                         new ApiVolumeBinder(client, volumes, this::node, clock),
                         new ApiDeviceBinder(new ResourceClaimWriter(client), devices, this::node)),
                 new ApiExecutor(bindings, settings.parallelBindings()),
@@ -220,7 +220,7 @@ public final class SchedulerProcess implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.helpers.selector.SelectorRequirement;
-import dev.kaptan.scheduler.model.PodSelector;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Converts API label selectors to {@link PodSelector}s. */
+/** Converts API label selectors to {@link ParsedLabelSelector}s. */
 public final class LabelSelectorReader {
 
     private LabelSelectorReader() {}
@@ -22,26 +22,28 @@ public final class LabelSelectorReader {
      * Converts a selector. As upstream, null matches nothing and an empty selector matches
      * everything.
      */
-    public static PodSelector selector(@Nullable LabelSelector stated) {
-        return stated == null ? PodSelector.NOTHING : new PodSelector(requirements(stated));
+    public static ParsedLabelSelector selector(@Nullable LabelSelector stated) {
+        return stated == null
+                ? ParsedLabelSelector.NOTHING
+                : new ParsedLabelSelector(requirements(stated));
     }
 
     /**
      * Converts a selector and adds {@code matchLabelKeys} and {@code mismatchLabelKeys} with the
      * Pod's own label values.
      */
-    static PodSelector selector(
+    static ParsedLabelSelector selector(
             @Nullable LabelSelector stated,
             Map<String, String> ownLabels,
             List<String> sameKeys,
             List<String> otherKeys) {
         if (stated == null) {
-            return PodSelector.NOTHING;
+            return ParsedLabelSelector.NOTHING;
         }
         var requirements = requirements(stated);
         addOwn(requirements, ownLabels, sameKeys, SelectorRequirement.Operator.IN);
         addOwn(requirements, ownLabels, otherKeys, SelectorRequirement.Operator.NOT_IN);
-        return new PodSelector(requirements);
+        return new ParsedLabelSelector(requirements);
     }
 
     private static void addOwn(

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.helpers.selector.SelectorRequirement;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Set;
 
-/** Converts API node affinity to {@link NodeTerm}s. */
+/** Converts API node affinity to {@link ParsedNodeSelectorTerm}s. */
 final class NodeAffinityReader {
 
     private NodeAffinityReader() {}
 
-    static @Nullable List<NodeTerm> required(@Nullable NodeAffinity affinity) {
+    static @Nullable List<ParsedNodeSelectorTerm> required(@Nullable NodeAffinity affinity) {
         var required =
                 affinity == null
                         ? null
@@ -27,17 +27,19 @@ final class NodeAffinityReader {
                 : required.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
     }
 
-    static List<NodeTerm.Preferred> preferred(@Nullable NodeAffinity affinity) {
+    static List<ParsedNodeSelectorTerm.Preferred> preferred(@Nullable NodeAffinity affinity) {
         if (affinity == null) {
             return List.of();
         }
         return affinity.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
-                .map(one -> new NodeTerm.Preferred(one.getWeight(), term(one.getPreference())))
+                .map(one ->
+                        new ParsedNodeSelectorTerm.Preferred(
+                                one.getWeight(), term(one.getPreference())))
                 .toList();
     }
 
-    static NodeTerm term(NodeSelectorTerm term) {
-        return new NodeTerm(
+    static ParsedNodeSelectorTerm term(NodeSelectorTerm term) {
+        return new ParsedNodeSelectorTerm(
                 requirements(term.getMatchExpressions()), requirements(term.getMatchFields()));
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelector;
@@ -21,23 +21,25 @@ public final class NodeSelectors {
      * Returns the terms, one of which a Node must match, or null if all Nodes can access the
      * volume.
      */
-    public static @Nullable List<NodeTerm> terms(@Nullable VolumeNodeAffinity affinity) {
+    public static @Nullable List<ParsedNodeSelectorTerm> terms(
+            @Nullable VolumeNodeAffinity affinity) {
         return affinity == null ? null : terms(affinity.getRequired());
     }
 
     /** Returns the terms, one of which a Node must match, or null if all Nodes match. */
-    public static @Nullable List<NodeTerm> terms(@Nullable NodeSelector selector) {
+    public static @Nullable List<ParsedNodeSelectorTerm> terms(@Nullable NodeSelector selector) {
         return selector == null
                 ? null
                 : selector.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
     }
 
     /** Returns the required terms, one of which a Node must match, or null if all Nodes match. */
-    public static @Nullable List<NodeTerm> required(@Nullable NodeAffinity affinity) {
+    public static @Nullable List<ParsedNodeSelectorTerm> required(@Nullable NodeAffinity affinity) {
         return NodeAffinityReader.required(affinity);
     }
 
-    public static List<NodeTerm.Preferred> preferred(@Nullable NodeAffinity affinity) {
+    public static List<ParsedNodeSelectorTerm.Preferred> preferred(
+            @Nullable NodeAffinity affinity) {
         return NodeAffinityReader.preferred(affinity);
     }
 

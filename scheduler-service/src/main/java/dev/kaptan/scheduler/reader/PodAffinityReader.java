@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.scheduler.model.AffinityTerm;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -79,7 +79,7 @@ final class PodAffinityReader {
     private AffinityTerm term(PodAffinityTerm stated) {
         boolean ownNamespace =
                 stated.getNamespaces().isEmpty() && stated.getNamespaceSelector() == null;
-        PodSelector pods =
+        ParsedLabelSelector pods =
                 LabelSelectorReader.selector(
                         stated.getLabelSelector(),
                         labels,

@@ -3,7 +3,7 @@ package dev.kaptan.scheduler.reader;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.volume.PodVolumeClaims;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Toleration;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodId;
@@ -48,7 +48,7 @@ public final class PodReader {
                 Objects.requireNonNullElse(spec.getPriority(), 0),
                 !"Never".equals(spec.getPreemptionPolicy()),
                 Objects.requireNonNullElse(spec.getSchedulerName(), "default-scheduler"),
-                demand(ResizeAwarePodSpec.of(pod)),
+                demand(ResizeRequestsCalculator.of(pod)),
                 rules(pod),
                 stage(pod));
     }
@@ -62,7 +62,7 @@ public final class PodReader {
     }
 
     private static PodResourceDemand demand(PodSpec spec) {
-        Resources assumed = PodRequests.nonZero(spec);
+        ComputeResourceAmounts assumed = PodRequests.nonZero(spec);
         return new PodResourceDemand(
                 PodRequests.effective(spec),
                 assumed.cpuMillis(),

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Resolves attach limits from the informer caches of CSINodes, VolumeAttachments and claims. */
-public final class InformerCsiVolumeLimits implements CsiVolumeLimits {
+public final class InformerCsiVolumeLimits implements CsiVolumeLimitLookup {
     private static final String NODE = "node";
 
     private final Store<PersistentVolumeClaim> claims;

@@ -5,8 +5,8 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.client.volume.StorageClasses;
-import dev.kaptan.client.volume.VolumeCandidates;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.client.volume.VolumeCandidateIndex;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 import dev.kaptan.scheduler.reader.NodeSelectors;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class InformerVolumeLookup implements VolumeLookup {
     private final Store<PersistentVolumeClaim> claims;
     private final Store<PersistentVolume> volumes;
-    private final VolumeCandidates candidates;
+    private final VolumeCandidateIndex candidates;
     private final Store<StorageClass> classes;
     private final StorageCapacityLookup capacity;
 
@@ -35,13 +35,13 @@ public final class InformerVolumeLookup implements VolumeLookup {
         claims = informers.of(PersistentVolumeClaim.class).store();
         classes = informers.of(StorageClass.class).store();
         volumes = informers.of(PersistentVolume.class).store();
-        candidates = new VolumeCandidates(informers.of(PersistentVolume.class));
+        candidates = new VolumeCandidateIndex(informers.of(PersistentVolume.class));
         capacity = new StorageCapacityLookup(informers);
     }
 
     @Override
     public VolumeRequirements of(PodInfo pod) {
-        var reachedFrom = new ArrayList<List<NodeTerm>>();
+        var reachedFrom = new ArrayList<List<ParsedNodeSelectorTerm>>();
         var zones = new ArrayList<VolumeZone>();
         var delayed = new ArrayList<DelayedBindingClaim>();
         for (var use : pod.rules().claims()) {

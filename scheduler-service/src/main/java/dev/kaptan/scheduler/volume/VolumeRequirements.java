@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.volume;
 
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 
@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public record VolumeRequirements(
         @Nullable String rejection,
-        List<List<NodeTerm>> nodeAffinities,
+        List<List<ParsedNodeSelectorTerm>> nodeAffinities,
         List<VolumeZone> zones,
         List<DelayedBindingClaim> delayed) {
 

@@ -3,8 +3,8 @@ package dev.kaptan.scheduler.api;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -53,7 +53,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     public KubernetesClient client() {
         String address = "http://127.0.0.1:" + server.getAddress().getPort();
-        return ApiConnection.open(
+        return KubernetesClientFactory.open(
                 new Credentials.Explicit(address, null, null, null, null), "test");
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.api;
 
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.PodReader;
@@ -20,7 +20,7 @@ import java.time.Clock;
 final class SinglePodApiServer implements AutoCloseable {
     final LoopbackServer server = new LoopbackServer(Clock.systemUTC());
     final KubernetesClient client =
-            ApiConnection.open(
+            KubernetesClientFactory.open(
                     new Credentials.Explicit(server.url(), null, null, null, null), "test");
 
     SinglePodApiServer(@Nullable String nodeName) {

@@ -261,7 +261,7 @@ class DeviceAllocatorTest {
                                 request("count: " + count + ", " + model(big ? "large" : "small")));
                 try {
                     var result = devices.allocate(A, claim).getFirst();
-                    var got = AllocatedDevices.exclusiveDevices(result);
+                    var got = AllocatedDeviceTracker.exclusiveDevices(result);
                     assertThat(fits).as("seed %d", seed).isTrue();
                     assertThat(got).as("seed %d", seed).hasSize(count).noneMatch(given::contains);
                     given.addAll(got);
@@ -370,8 +370,8 @@ class DeviceAllocatorTest {
     void twoClaimsOfAPodGetDifferentDevices() {
         var claim = DeviceFixtures.claim(request("count: 2"));
         var both = gpus().allocate(A, claim, claim);
-        assertThat(AllocatedDevices.exclusiveDevices(both.get(0)))
+        assertThat(AllocatedDeviceTracker.exclusiveDevices(both.get(0)))
                 .hasSize(2)
-                .doesNotContainAnyElementsOf(AllocatedDevices.exclusiveDevices(both.get(1)));
+                .doesNotContainAnyElementsOf(AllocatedDeviceTracker.exclusiveDevices(both.get(1)));
     }
 }

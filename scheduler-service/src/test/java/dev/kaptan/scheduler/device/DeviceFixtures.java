@@ -22,7 +22,7 @@ final class DeviceFixtures {
 
     private final List<ResourceSlice> slices = new ArrayList<>();
     private final Map<String, DeviceClass> classes = new HashMap<>();
-    private final DeviceSelectors selectors = new DeviceSelectors();
+    private final DeviceSelectorEvaluator selectors = new DeviceSelectorEvaluator();
     final Set<DeviceId> taken = new HashSet<>();
 
     static <T> T read(String yaml, Class<T> type) {

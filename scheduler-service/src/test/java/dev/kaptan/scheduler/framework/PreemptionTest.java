@@ -10,8 +10,8 @@ import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.Preemption.Outcome;
 import dev.kaptan.scheduler.model.ClusterEvent;
 import dev.kaptan.scheduler.model.DisruptionBudget;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodInfo;
-import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.api.Test;
@@ -50,8 +50,8 @@ class PreemptionTest {
         assertThat(((Outcome.Candidate) plan(highPriorityPod(1000))).nodeName()).isEqualTo("cheap");
     }
 
-    private static PodSelector labelled(String app) {
-        return new PodSelector(
+    private static ParsedLabelSelector labelled(String app) {
+        return new ParsedLabelSelector(
                 List.of(
                         new SelectorRequirement(
                                 "app", SelectorRequirement.Operator.IN, Set.of(app))));

@@ -2,7 +2,7 @@ package dev.kaptan.scheduler.framework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
@@ -36,7 +36,7 @@ class SchedulingAlgorithmTest {
 
     @Test
     void namesEveryInsufficientResource() {
-        add(TestNodes.withAllocatable("a", new Resources(100, 1, 0, Map.of()), 0));
+        add(TestNodes.withAllocatable("a", new ComputeResourceAmounts(100, 1, 0, Map.of()), 0));
         PodInfo pod = TestPods.withRequests(TestPods.pod("p"), 500, 500);
         assertThat(diagnose(pod).message())
                 .isEqualTo(

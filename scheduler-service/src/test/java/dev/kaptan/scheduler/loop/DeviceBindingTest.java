@@ -126,7 +126,7 @@ class DeviceBindingTest {
                         NodeSampling.ADAPTIVE,
                         new SplittableRandom(1)),
                 new Preemption(filters, DisruptionBudgetLookup.NONE, new SplittableRandom(2)),
-                new SchedulerPorts(
+                new SchedulerApiWriters(
                         (pod, node) -> {
                             if (rejections.getAndDecrement() > 0) {
                                 throw rejection;

@@ -215,7 +215,7 @@ class SchedulerTest {
                         StandardPlugins.filters(),
                         DisruptionBudgetLookup.NONE,
                         new SplittableRandom(2)),
-                new SchedulerPorts(
+                new SchedulerApiWriters(
                         (pod, node) -> api.accept(pod, node),
                         (victim, preemptor) ->
                                 reported.add(

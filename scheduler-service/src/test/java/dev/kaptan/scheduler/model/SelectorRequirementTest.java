@@ -55,13 +55,14 @@ class SelectorRequirementTest {
 
     @Test
     void aTermWithoutConditionsMatchesNothing() {
-        assertThat(new NodeTerm(List.of(), List.of()).matches(TestNodes.node("a"))).isFalse();
+        assertThat(new ParsedNodeSelectorTerm(List.of(), List.of()).matches(TestNodes.node("a")))
+                .isFalse();
     }
 
     @Test
     void aTermCanMatchTheNodeName() {
         var named = new SelectorRequirement("metadata.name", Operator.IN, Set.of("a"));
-        var term = new NodeTerm(List.of(), List.of(named));
+        var term = new ParsedNodeSelectorTerm(List.of(), List.of(named));
         assertThat(term.matches(TestNodes.node("a"))).isTrue();
         assertThat(term.matches(TestNodes.node("b"))).isFalse();
     }

@@ -2,7 +2,7 @@ package dev.kaptan.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.helpers.selector.Toleration;
@@ -16,7 +16,7 @@ import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
 import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
@@ -122,7 +122,7 @@ class FiltersTest {
     @Test
     void extendedResourcesAreNamed() {
         var filter = new NodeResourcesFit();
-        var capacity = new Resources(1000, 1000, 50, Map.of("example.com/gpu", 1L));
+        var capacity = new ComputeResourceAmounts(1000, 1000, 50, Map.of("example.com/gpu", 1L));
         NodeInfo node = NodeInfo.empty(TestNodes.withAllocatable("n", capacity, 10));
         assertThat(reasons(filter, requesting(0, Map.of("example.com/gpu", 1L)), node)).isEmpty();
         assertThat(reasons(filter, requesting(51, Map.of("example.com/gpu", 2L)), node))
@@ -179,26 +179,28 @@ class FiltersTest {
                         selector, null, List.of(), List.of(), PodAffinityTerms.NONE));
     }
 
-    private PodInfo requiring(NodeTerm... terms) {
+    private PodInfo requiring(ParsedNodeSelectorTerm... terms) {
         return TestPods.rules(
                 pod,
                 new SchedulingConstraints(
                         Map.of(), List.of(terms), List.of(), List.of(), PodAffinityTerms.NONE));
     }
 
-    private static NodeTerm term(String key, String value) {
+    private static ParsedNodeSelectorTerm term(String key, String value) {
         var requirement =
                 new SelectorRequirement(key, SelectorRequirement.Operator.IN, Set.of(value));
-        return new NodeTerm(List.of(requirement), List.of());
+        return new ParsedNodeSelectorTerm(List.of(requirement), List.of());
     }
 
     private static PodInfo ports(PodInfo pod, HostPort... ports) {
         return TestPods.demand(
-                pod, new PodResourceDemand(Resources.NONE, 0, 0, List.of(ports), List.of()));
+                pod,
+                new PodResourceDemand(
+                        ComputeResourceAmounts.NONE, 0, 0, List.of(ports), List.of()));
     }
 
     private PodInfo requesting(long ephemeral, Map<String, Long> extended) {
-        var requests = new Resources(0, 0, ephemeral, extended);
+        var requests = new ComputeResourceAmounts(0, 0, ephemeral, extended);
         return TestPods.demand(pod, new PodResourceDemand(requests, 0, 0, List.of(), List.of()));
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.scheduler.TestNodes;
@@ -12,7 +12,7 @@ import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.NodeTerm;
+import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
@@ -92,7 +92,8 @@ class ScoresTest {
         PodInfo wanting =
                 TestPods.demand(
                         pod,
-                        new PodResourceDemand(Resources.NONE, 0, 0, List.of(), List.of("big")));
+                        new PodResourceDemand(
+                                ComputeResourceAmounts.NONE, 0, 0, List.of(), List.of("big")));
         ClusterSnapshot snapshot = cluster.snapshotFor(wanting);
         var score = new ImageLocality();
         assertThat(score.appliesTo(wanting, snapshot)).isTrue();
@@ -149,8 +150,9 @@ class ScoresTest {
         throw new AssertionError("no Node " + name);
     }
 
-    private static NodeTerm.Preferred preferred(int weight, String key) {
+    private static ParsedNodeSelectorTerm.Preferred preferred(int weight, String key) {
         var exists = new SelectorRequirement(key, SelectorRequirement.Operator.EXISTS, Set.of());
-        return new NodeTerm.Preferred(weight, new NodeTerm(List.of(exists), List.of()));
+        return new ParsedNodeSelectorTerm.Preferred(
+                weight, new ParsedNodeSelectorTerm(List.of(exists), List.of()));
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.scheduler.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
@@ -18,7 +18,7 @@ import dev.kaptan.scheduler.framework.SchedulingProfile;
 import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
-import dev.kaptan.scheduler.volume.CsiVolumeLimits;
+import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ class ProfileFactoryTest {
                                 + " KubeSchedulerConfiguration, %s}".formatted(fields));
         return new ProfileFactory(
                         VolumeLookup.NONE,
-                        CsiVolumeLimits.NONE,
+                        CsiVolumeLimitLookup.NONE,
                         DeviceLookup.NONE,
                         DisruptionBudgetLookup.NONE,
                         pod -> pod.owner() == null ? List.of() : List.of(WEB),
@@ -217,7 +217,7 @@ class ProfileFactoryTest {
 
     @Test
     void ignoresAResourceThatAnExtenderManages() throws IOException {
-        var lamp = new Resources(0, 0, 0, Map.of("example.com/lamp", 1L));
+        var lamp = new ComputeResourceAmounts(0, 0, 0, Map.of("example.com/lamp", 1L));
         var pod =
                 TestPods.demand(
                         TestPods.pod("lit"),

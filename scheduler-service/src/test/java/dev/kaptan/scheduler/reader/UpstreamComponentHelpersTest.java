@@ -3,7 +3,7 @@ package dev.kaptan.scheduler.reader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.resource.PodRequests;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.UpstreamTable;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.plugins.NodeAffinity;
@@ -79,7 +79,7 @@ class UpstreamComponentHelpersTest {
                                                             "{\"containers\": [{\"resources\": {\"requests\": %s}}]}"
                                                                     .formatted(row[1])),
                                                     PodSpec.class);
-                                    Resources expected = PodRequests.effective(sum);
+                                    ComputeResourceAmounts expected = PodRequests.effective(sum);
                                     assertThat(PodRequests.effective(spec)).isEqualTo(expected);
                                 }));
     }

@@ -3,7 +3,7 @@ package dev.kaptan.state;
 import dev.kaptan.state.grpc.GrpcTrafficCounter;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.node.StateNode;
-import dev.kaptan.state.ratis.FsyncMetricRegistries;
+import dev.kaptan.state.ratis.FsyncOnlyMetricRegistries;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -61,7 +61,8 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
     private void disk(MetricRegistrar all) {
         var syncs = all.timer("etcd_disk_wal_fsync_duration", "latency of syncing the log to disk");
         cleanups.add(
-                FsyncMetricRegistries.onSync(nanos -> syncs.record(nanos, TimeUnit.NANOSECONDS)));
+                FsyncOnlyMetricRegistries.onSync(
+                        nanos -> syncs.record(nanos, TimeUnit.NANOSECONDS)));
         var activity = node.store().activity();
         var commits =
                 all.timer(

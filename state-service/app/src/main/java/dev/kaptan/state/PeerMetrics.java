@@ -1,6 +1,6 @@
 package dev.kaptan.state;
 
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.PeerTrafficStats;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Peer network metrics under etcd's names. Byte counts are totals over all peers. */
-record PeerMetrics(PeerTraffic traffic) implements MeterBinder {
+record PeerMetrics(PeerTrafficStats traffic) implements MeterBinder {
 
     /** etcd's label for the destination member. */
     private static final String TO = "To";
@@ -24,17 +24,20 @@ record PeerMetrics(PeerTraffic traffic) implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         FunctionCounter.builder(
-                        "etcd_network_peer_received_bytes", traffic, PeerTraffic::receivedBytes)
+                        "etcd_network_peer_received_bytes",
+                        traffic,
+                        PeerTrafficStats::receivedBytes)
                 .description("bytes received from peers")
                 .register(registry);
-        FunctionCounter.builder("etcd_network_peer_sent_bytes", traffic, PeerTraffic::sentBytes)
+        FunctionCounter.builder(
+                        "etcd_network_peer_sent_bytes", traffic, PeerTrafficStats::sentBytes)
                 .description("bytes sent to peers")
                 .register(registry);
         traffic.onProbe(new ProbeMetrics(registry));
     }
 
     /** Records probe results. A member's metrics are registered at its first probe. */
-    private record ProbeMetrics(MeterRegistry registry) implements PeerTraffic.ProbeListener {
+    private record ProbeMetrics(MeterRegistry registry) implements PeerTrafficStats.ProbeListener {
 
         @Override
         public void onSuccess(long member, long nanos) {

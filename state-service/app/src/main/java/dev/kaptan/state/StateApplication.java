@@ -1,7 +1,7 @@
 package dev.kaptan.state;
 
 import dev.kaptan.service.HeapShrinker;
-import dev.kaptan.service.JvmDnsCache;
+import dev.kaptan.service.JvmDnsCacheSettings;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringBootConfiguration;
@@ -61,7 +61,7 @@ public class StateApplication {
 
     /** Runs until the JVM is stopped. A failed startup prints one line and exits with code 1. */
     public static void main(String... args) {
-        JvmDnsCache.shortenTtl();
+        JvmDnsCacheSettings.shortenTtl();
         try {
             application().registerShutdownHook(true).run(args);
             HeapShrinker.start();

@@ -41,8 +41,8 @@ class StateConfiguration {
         try {
             return new StateNode(
                     engine(properties, environment, progress.getIfAvailable(() -> message -> {})),
-                    SettingsFactory.grpc(properties),
-                    SettingsFactory.retention(properties),
+                    StateSettingsFactory.grpc(properties),
+                    StateSettingsFactory.retention(properties),
                     meters::scrape);
         } catch (IOException e) {
             throw toInvalidSetting(properties, e);
@@ -52,7 +52,7 @@ class StateConfiguration {
     private static StorageEngine engine(
             StateProperties properties, Environment environment, StartupProgress progress) {
         return properties.engine().equalsIgnoreCase(StateProperties.RATIS)
-                ? new RatisEngine(SettingsFactory.ratis(properties), progress::report)
+                ? new RatisEngine(StateSettingsFactory.ratis(properties), progress::report)
                 : StorageEnginePlugin.named(properties.engine())
                         .engine(properties, Binder.get(environment));
     }

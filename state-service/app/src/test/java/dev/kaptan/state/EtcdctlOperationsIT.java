@@ -99,8 +99,8 @@ class EtcdctlOperationsIT {
         var id = granted.split(" ")[1];
         assertThat(run("put", "l/a", "1", "--lease=" + id)).isEqualTo("OK\n");
         assertThat(run("lease", "list")).contains(id);
-        var keeper = client.command("lease", "keep-alive", id).start();
-        try (var lines = keeper.inputReader(StandardCharsets.UTF_8)) {
+        var reconciler = client.command("lease", "keep-alive", id).start();
+        try (var lines = reconciler.inputReader(StandardCharsets.UTF_8)) {
             // Keep-alives are sent three times per TTL, so the lease has outlived its TTL by the
             // fifth response.
             for (int i = 0; i < 5; i++) {
@@ -111,7 +111,7 @@ class EtcdctlOperationsIT {
             assertThat(run("lease", "revoke", id)).isEqualTo("lease " + id + " revoked\n");
             assertThat(lines.readLine()).isEqualTo("lease " + id + " expired or revoked.");
         } finally {
-            keeper.destroyForcibly();
+            reconciler.destroyForcibly();
         }
         assertThat(run("get", "l/a")).isEmpty();
         assertThat(run("lease", "timetolive", id)).isEqualTo("lease " + id + " already expired\n");
@@ -264,12 +264,19 @@ class EtcdctlOperationsIT {
         use(chosen);
         assertThat(run("user", "add", "root:r")).isEqualTo("User root created\n");
         assertThat(run("user", "add", "ann:a")).isEqualTo("User ann created\n");
-        assertThat(run("role", "add", "keeper")).isEqualTo("Role keeper created\n");
-        assertThat(run("role", "grant-permission", "keeper", "--prefix=true", "readwrite", "k/"))
-                .isEqualTo("Role keeper updated\n");
-        run("user", "grant-role", "ann", "keeper");
+        assertThat(run("role", "add", "reconciler")).isEqualTo("Role reconciler created\n");
+        assertThat(
+                        run(
+                                "role",
+                                "grant-permission",
+                                "reconciler",
+                                "--prefix=true",
+                                "readwrite",
+                                "k/"))
+                .isEqualTo("Role reconciler updated\n");
+        run("user", "grant-role", "ann", "reconciler");
         run("user", "grant-role", "root", "root");
-        assertThat(run("role", "list")).isEqualTo("keeper\n");
+        assertThat(run("role", "list")).isEqualTo("reconciler\n");
         assertAuthStatus(false);
         assertThat(run("auth", "enable")).isEqualTo("Authentication Enabled\n");
         assertAuthStatus(true);
@@ -283,16 +290,16 @@ class EtcdctlOperationsIT {
                 .isEqualTo("Password updated\n");
         assertThat(run("get", "k/a", "--user=ann:a")).contains("authentication failed");
         assertThat(run("get", "k/a", "--user=ann:b")).isEqualTo("k/a\n1\n");
-        assertThat(run("user", "get", "ann", ROOT)).contains("Roles: keeper");
-        assertThat(run("role", "get", "keeper", ROOT)).contains("[k/, k0)");
-        assertThat(run("role", "revoke-permission", "keeper", "--prefix=true", "k/", ROOT))
-                .contains("revoked from role keeper");
+        assertThat(run("user", "get", "ann", ROOT)).contains("Roles: reconciler");
+        assertThat(run("role", "get", "reconciler", ROOT)).contains("[k/, k0)");
+        assertThat(run("role", "revoke-permission", "reconciler", "--prefix=true", "k/", ROOT))
+                .contains("revoked from role reconciler");
         assertThat(run("put", "k/a", "1", "--user=ann:b")).contains("permission denied");
-        assertThat(run("user", "revoke-role", "ann", "keeper", ROOT))
-                .isEqualTo("Role keeper is revoked from user ann\n");
-        assertThat(run("user", "get", "ann", ROOT)).doesNotContain("keeper");
+        assertThat(run("user", "revoke-role", "ann", "reconciler", ROOT))
+                .isEqualTo("Role reconciler is revoked from user ann\n");
+        assertThat(run("user", "get", "ann", ROOT)).doesNotContain("reconciler");
         assertThat(run("auth", "disable", ROOT)).isEqualTo("Authentication Disabled\n");
-        assertThat(run("role", "delete", "keeper")).isEqualTo("Role keeper deleted\n");
+        assertThat(run("role", "delete", "reconciler")).isEqualTo("Role reconciler deleted\n");
         assertThat(run("user", "delete", "ann")).isEqualTo("User ann deleted\n");
         run("user", "delete", "root");
     }

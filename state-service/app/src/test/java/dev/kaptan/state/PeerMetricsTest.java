@@ -2,7 +2,7 @@ package dev.kaptan.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.PeerTrafficStats;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -16,7 +16,7 @@ import java.util.List;
 /** Tests the peer metrics that etcd's dashboard and alerts query. */
 class PeerMetricsTest {
 
-    private final List<PeerTraffic.ProbeListener> listeners = new ArrayList<>();
+    private final List<PeerTrafficStats.ProbeListener> listeners = new ArrayList<>();
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -39,7 +39,7 @@ class PeerMetricsTest {
                         "etcd_network_peer_sent_failures_total{To=\"beef\"} 1.0\n");
     }
 
-    private final class FakePeerTraffic implements PeerTraffic {
+    private final class FakePeerTraffic implements PeerTrafficStats {
 
         @Override
         public long receivedBytes() {

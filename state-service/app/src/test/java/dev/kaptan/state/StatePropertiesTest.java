@@ -88,7 +88,8 @@ class StatePropertiesTest {
     @Test
     void requiresAHostAndAPort() {
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> SettingsFactory.grpc(bind(Map.of("kaptan.state.listen", "2379"))))
+                .isThrownBy(() ->
+                        StateSettingsFactory.grpc(bind(Map.of("kaptan.state.listen", "2379"))))
                 .withMessage(
                         "kaptan.state.listen: '2379' is not a valid host:port, such as"
                                 + " 127.0.0.1:2379");
@@ -100,13 +101,13 @@ class StatePropertiesTest {
         var key = Files.createFile(directory.resolve("server.key"));
         var ca = Files.createFile(directory.resolve("ca.crt"));
         var properties = new HashMap<String, String>();
-        assertThat(SettingsFactory.grpc(bind(properties)).tls()).isNull();
+        assertThat(StateSettingsFactory.grpc(bind(properties)).tls()).isNull();
         properties.put("kaptan.state.tls.certificate", certificate.toString());
         properties.put("kaptan.state.tls.key", key.toString());
-        assertThat(SettingsFactory.grpc(bind(properties)).tls())
+        assertThat(StateSettingsFactory.grpc(bind(properties)).tls())
                 .isEqualTo(new GrpcSettings.Tls(certificate, key, null));
         properties.put("kaptan.state.tls.client-ca", ca.toString());
-        assertThat(SettingsFactory.grpc(bind(properties)).tls())
+        assertThat(StateSettingsFactory.grpc(bind(properties)).tls())
                 .isEqualTo(new GrpcSettings.Tls(certificate, key, ca));
     }
 
@@ -116,8 +117,8 @@ class StatePropertiesTest {
             throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(
-                        () -> SettingsFactory.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
+                .isThrownBy(() ->
+                        StateSettingsFactory.grpc(bind(Map.of("kaptan.state.tls." + given, file))))
                 .withMessage(
                         "kaptan.state.tls."
                                 + lacking
@@ -135,7 +136,7 @@ class StatePropertiesTest {
                 .forEach(name -> properties.put("kaptan.state.tls." + name, file));
         properties.put("kaptan.state.tls." + empty, "");
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> SettingsFactory.grpc(bind(properties)))
+                .isThrownBy(() -> StateSettingsFactory.grpc(bind(properties)))
                 .withMessageStartingWith("kaptan.state.tls." + empty + ": ");
     }
 
@@ -148,7 +149,7 @@ class StatePropertiesTest {
         properties.put("kaptan.state.peer-tls.certificate", file);
         properties.put("kaptan.state.peer-tls.key", file);
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(() -> PeerSettings.transport(bind(properties)))
+                .isThrownBy(() -> PeerSettingsFactory.transport(bind(properties)))
                 .withMessage(
                         "kaptan.state.peer-tls.ca: is missing; set all of peer-tls.certificate,"
                                 + " peer-tls.key, peer-tls.ca or none");
@@ -158,8 +159,8 @@ class StatePropertiesTest {
     void requiresADirectory(@TempDir Path directory) throws Exception {
         var file = Files.createFile(directory.resolve("file")).toString();
         assertThatExceptionOfType(InvalidSettingException.class)
-                .isThrownBy(
-                        () -> SettingsFactory.ratis(bind(Map.of("kaptan.state.data-dir", file))))
+                .isThrownBy(() ->
+                        StateSettingsFactory.ratis(bind(Map.of("kaptan.state.data-dir", file))))
                 .withMessageStartingWith(
                         "kaptan.state.data-dir: cannot create the directory " + file);
     }
@@ -182,7 +183,8 @@ class StatePropertiesTest {
     void explainsAnInvalidInitialCluster(String value, String message) {
         assertThatExceptionOfType(InvalidSettingException.class)
                 .isThrownBy(() ->
-                        PeerSettings.members(bind(Map.of("kaptan.state.initial-cluster", value))))
+                        PeerSettingsFactory.members(
+                                bind(Map.of("kaptan.state.initial-cluster", value))))
                 .withMessage(message);
     }
 
@@ -195,11 +197,11 @@ class StatePropertiesTest {
                                 "kaptan.state.peer-listen", "0.0.0.0:2380",
                                 "kaptan.state.initial-cluster",
                                         "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380"));
-        assertThat(PeerSettings.members(properties))
+        assertThat(PeerSettingsFactory.members(properties))
                 .containsExactly(
                         new RatisSettings.Peer("a", "10.0.0.1:2380"),
                         new RatisSettings.Peer("b", "10.0.0.2:2380"));
-        assertThat(PeerSettings.transport(properties))
+        assertThat(PeerSettingsFactory.transport(properties))
                 .isEqualTo(
                         new RatisSettings.TransportSettings(
                                 new InetSocketAddress("0.0.0.0", 2380), null));

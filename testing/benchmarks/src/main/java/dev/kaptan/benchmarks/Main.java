@@ -17,7 +17,7 @@ import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
 import dev.kaptan.benchmarks.network.ServiceRulesBenchmark;
 import dev.kaptan.benchmarks.network.ServiceTrafficBenchmark;
-import dev.kaptan.benchmarks.process.CommandBenchmark;
+import dev.kaptan.benchmarks.process.CliLatencyBenchmark;
 import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.process.StartupBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
@@ -52,7 +52,7 @@ import picocli.CommandLine.ScopeType;
             PodStartupBenchmark.class,
             IdleProcessBenchmark.class,
             StartupBenchmark.class,
-            CommandBenchmark.class,
+            CliLatencyBenchmark.class,
             EtcdBenchmark.class,
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,

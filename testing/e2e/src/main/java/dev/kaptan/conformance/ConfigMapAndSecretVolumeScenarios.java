@@ -168,7 +168,9 @@ final class ConfigMapAndSecretVolumeScenarios {
         create(cluster, "source", "data-1", "value-1");
         String volumes = "volumes: [%s],".formatted(volume("v", "source", options));
         Expect.same(
-                expected, PodOutputs.of(cluster, volumes, MOUNT, command).strip(), "the output");
+                expected,
+                ShortLivedPods.of(cluster, volumes, MOUNT, command).strip(),
+                "the output");
     }
 
     /** Checks the content and mode of a file as a non-root user. */
@@ -177,7 +179,7 @@ final class ConfigMapAndSecretVolumeScenarios {
             throws InterruptedException {
         create(cluster, "source", "data-1", "value-1");
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         user + "volumes: [%s],".formatted(volume("v", "source", options)),
                         MOUNT,
@@ -194,7 +196,7 @@ final class ConfigMapAndSecretVolumeScenarios {
         String mounts =
                 "volumeMounts: [{name: v, mountPath: /etc/one}, {name: w, mountPath: /etc/two}],";
         String output =
-                PodOutputs.of(cluster, volumes, mounts, "cat /etc/one/data-1 /etc/two/data-1");
+                ShortLivedPods.of(cluster, volumes, mounts, "cat /etc/one/data-1 /etc/two/data-1");
         Expect.same("value-1value-1", output.strip(), "the output");
     }
 
@@ -202,12 +204,12 @@ final class ConfigMapAndSecretVolumeScenarios {
             throws InterruptedException {
         ClusterFixture.await(
                 file + " has the content " + content,
-                () -> PodFiles.read(cluster, "/etc/keys/" + file).strip().equals(content));
+                () -> PodFileReader.read(cluster, "/etc/keys/" + file).strip().equals(content));
     }
 
     private void updates(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "source", "data-1", "value-1");
-        PodOutputs.create(
+        ShortLivedPods.create(
                 cluster,
                 "volumes: [%s],".formatted(volume("v", "source", "")),
                 MOUNT,
@@ -229,7 +231,7 @@ final class ConfigMapAndSecretVolumeScenarios {
             volumes.add(volume(source, source, "optional: true"));
             mounts.add("{name: %1$s, mountPath: /etc/keys/%1$s}".formatted(source));
         }
-        PodOutputs.create(
+        ShortLivedPods.create(
                 cluster,
                 "volumes: " + volumes + ",",
                 "volumeMounts: " + mounts + ",",
@@ -271,12 +273,12 @@ final class ConfigMapAndSecretVolumeScenarios {
                 "{metadata: {name: source}, data: {data-1: value-1}, binaryData: {dump.bin:"
                         + " '3q3+7/7/'}}");
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         "volumes: [{name: v, configMap: {name: source}}],",
                         MOUNT,
                         "cat /etc/keys/data-1; od -An -tx1 /etc/keys/dump.bin");
-        PodOutputs.contains(output, "value-1", "de ad fe ef fe ff");
+        ShortLivedPods.contains(output, "value-1", "de ad fe ef fe ff");
     }
 
     /** Checks that an immutable object rejects changes to its data and flag, but can be deleted. */

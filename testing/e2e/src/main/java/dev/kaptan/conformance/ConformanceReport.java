@@ -23,7 +23,7 @@ final class ConformanceReport {
                                         ConformanceSuite.TestResult::testName,
                                         Function.identity()));
         var text = new StringBuilder();
-        ConformanceList.areas()
+        ConformanceTestList.areas()
                 .forEach((area, sentences) -> {
                     var known =
                             sentences.stream()

@@ -32,7 +32,7 @@ record ConformanceScenario(String name, TestBody body, Prerequisite prerequisite
      * @param nameFragment a fragment that matches exactly one test name in the list
      */
     static ConformanceScenario of(String nameFragment, TestBody body) {
-        return new ConformanceScenario(ConformanceList.testName(nameFragment), body);
+        return new ConformanceScenario(ConformanceTestList.testName(nameFragment), body);
     }
 
     ConformanceScenario slow() {

@@ -36,7 +36,7 @@ final class ContainerCommandScenarios {
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         ClusterFixture.await(
                 "the first process is the image's",
-                () -> PodFiles.read(cluster, "/proc/1/cmdline"),
+                () -> PodFileReader.read(cluster, "/proc/1/cmdline"),
                 command -> command.contains("nginx") && command.contains("daemon off;"));
     }
 
@@ -49,6 +49,6 @@ final class ContainerCommandScenarios {
                 "{restartPolicy: Never, containers: [{name: main, image: 'nginx:1.27', %s}]}"
                         .formatted(fields));
         PodFixtures.awaitPhase(cluster, "pod", "Succeeded");
-        Expect.same(expected, PodOutputs.log(cluster).strip(), "the output");
+        Expect.same(expected, ShortLivedPods.log(cluster).strip(), "the output");
     }
 }

@@ -185,7 +185,7 @@ final class DnsScenarios {
                 dnsPolicy: None, dnsConfig: {nameservers: [192.0.2.1], searches: [resolv.conf.local],
                   options: [{name: ndots, value: '3'}]},
                 """);
-        PodOutputs.contains(
+        ShortLivedPods.contains(
                 PodExec.run(cluster, "client", "cat", "/etc/resolv.conf"),
                 "nameserver 192.0.2.1",
                 "search resolv.conf.local",

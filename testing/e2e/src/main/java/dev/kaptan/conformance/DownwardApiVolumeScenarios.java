@@ -105,7 +105,8 @@ final class DownwardApiVolumeScenarios {
             String expected)
             throws InterruptedException {
         String output =
-                PodOutputs.of(cluster, volumes(options, item), MOUNT + containerFields, command);
+                ShortLivedPods.of(
+                        cluster, volumes(options, item), MOUNT + containerFields, command);
         Expect.same(expected, output.strip(), "the output");
     }
 
@@ -124,12 +125,13 @@ final class DownwardApiVolumeScenarios {
 
     private void allocatable(ClusterFixture cluster, String resource) throws InterruptedException {
         String output =
-                PodOutputs.of(cluster, volumes("", amount(resource)), MOUNT, "cat /etc/podinfo/f");
+                ShortLivedPods.of(
+                        cluster, volumes("", amount(resource)), MOUNT, "cat /etc/podinfo/f");
         Expect.that(output.strip().matches("[1-9][0-9]*"), "an amount", output);
     }
 
     private void updated(ClusterFixture cluster, String field) throws InterruptedException {
-        PodOutputs.create(cluster, volumes("", field(field)), MOUNT, "sleep 1000");
+        ShortLivedPods.create(cluster, volumes("", field(field)), MOUNT, "sleep 1000");
         PodFixtures.awaitPhase(cluster, "pod", "Running");
         cluster.patch(
                         PodFixtures.path(cluster, "pod"),
@@ -137,6 +139,6 @@ final class DownwardApiVolumeScenarios {
                 .ok();
         ClusterFixture.await(
                 "the file has the new value",
-                () -> PodFiles.read(cluster, "/etc/podinfo/f").contains("builder=\"foo\""));
+                () -> PodFileReader.read(cluster, "/etc/podinfo/f").contains("builder=\"foo\""));
     }
 }

@@ -119,7 +119,7 @@ final class EmptyDirAndSubPathScenarios {
             throws InterruptedException {
         boolean inMemory = !medium.isEmpty();
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         "%s volumes: [{name: v, emptyDir: {%s}}],".formatted(user, medium),
                         "volumeMounts: [{name: v, mountPath: /test-volume}],",
@@ -142,7 +142,7 @@ final class EmptyDirAndSubPathScenarios {
         PodFixtures.awaitPhase(cluster, "pod", "Running");
         ClusterFixture.await(
                 "the other container's file",
-                () -> PodFiles.read(cluster, "/data/f").strip().equals("Hello"));
+                () -> PodFileReader.read(cluster, "/data/f").strip().equals("Hello"));
     }
 
     private static void sources(ClusterFixture cluster) {
@@ -154,7 +154,7 @@ final class EmptyDirAndSubPathScenarios {
     private static void together(ClusterFixture cluster) throws InterruptedException {
         sources(cluster);
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         "volumes: [{name: m, configMap: {name: source}}, {name: s, secret:"
                                 + " {secretName: source}}],",
@@ -194,7 +194,7 @@ final class EmptyDirAndSubPathScenarios {
     private static void combined(ClusterFixture cluster) throws InterruptedException {
         sources(cluster);
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         """
                         volumes: [{name: v, projected: {sources: [
@@ -216,7 +216,7 @@ final class EmptyDirAndSubPathScenarios {
             throws InterruptedException {
         sources(cluster);
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         "volumes: [{name: v, %s}],".formatted(source),
                         "volumeMounts: [{name: v, mountPath: %s, subPath: key}],".formatted(file),

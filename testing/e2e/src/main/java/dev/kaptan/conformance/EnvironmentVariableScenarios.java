@@ -71,7 +71,7 @@ final class EnvironmentVariableScenarios {
         String env =
                 "env: [{name: DATA, valueFrom: {%s: {name: source, key: data-1}}}],"
                         .formatted(map ? "configMapKeyRef" : "secretKeyRef");
-        PodOutputs.contains(PodOutputs.of(cluster, "", env, "env"), "DATA=value-1\n");
+        ShortLivedPods.contains(ShortLivedPods.of(cluster, "", env, "env"), "DATA=value-1\n");
     }
 
     private static void all(ClusterFixture cluster, boolean map) throws InterruptedException {
@@ -80,8 +80,10 @@ final class EnvironmentVariableScenarios {
         String env =
                 "envFrom: [{%1$s: {name: source}}, {prefix: p_, %1$s: {name: source}}],"
                         .formatted(reference);
-        PodOutputs.contains(
-                PodOutputs.of(cluster, "", env, "env"), "data_1=value-1\n", "p_data_1=value-1\n");
+        ShortLivedPods.contains(
+                ShortLivedPods.of(cluster, "", env, "env"),
+                "data_1=value-1\n",
+                "p_data_1=value-1\n");
     }
 
     /**
@@ -108,7 +110,7 @@ final class EnvironmentVariableScenarios {
                         .formatted(sources));
         PodFixtures.awaitPhase(cluster, "pod", "Succeeded");
         for (String prefix : prefixes) {
-            PodOutputs.contains(PodOutputs.log(cluster), prefix + "data-1=value-1\n");
+            ShortLivedPods.contains(ShortLivedPods.log(cluster), prefix + "data-1=value-1\n");
         }
     }
 
@@ -123,26 +125,26 @@ final class EnvironmentVariableScenarios {
                                 field("NAME", "metadata.name"),
                                 field("SPACE", "metadata.namespace"),
                                 field("IP", "status.podIP"));
-        String output = PodOutputs.of(cluster, "", env, "env");
-        PodOutputs.contains(output, "NAME=pod\n", "SPACE=" + cluster.namespace() + "\n");
+        String output = ShortLivedPods.of(cluster, "", env, "env");
+        ShortLivedPods.contains(output, "NAME=pod\n", "SPACE=" + cluster.namespace() + "\n");
         Expect.that(output.matches("(?s).*IP=[0-9a-f.:]+\n.*"), "an address", output);
     }
 
     private static void uid(ClusterFixture cluster) throws InterruptedException {
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster, "", "env: [%s],".formatted(field("ID", "metadata.uid")), "env");
         String uid = PodFixtures.uid(cluster.get(PodFixtures.path(cluster, "pod")).ok());
-        PodOutputs.contains(output, "ID=" + uid + "\n");
+        ShortLivedPods.contains(output, "ID=" + uid + "\n");
     }
 
     private static void address(ClusterFixture cluster, String field, String path)
             throws InterruptedException {
         String output =
-                PodOutputs.of(cluster, "", "env: [%s],".formatted(field("HOST", field)), "env");
+                ShortLivedPods.of(cluster, "", "env: [%s],".formatted(field("HOST", field)), "env");
         String address = cluster.get(PodFixtures.path(cluster, "pod")).ok().at(path).asString();
         Expect.that(!address.isEmpty(), "an address", output);
-        PodOutputs.contains(output, "HOST=" + address);
+        ShortLivedPods.contains(output, "HOST=" + address);
     }
 
     private static String resource(String name, String resource) {
@@ -162,8 +164,8 @@ final class EnvironmentVariableScenarios {
         String limits =
                 "resources: {requests: {cpu: 250m, memory: 32Mi}, limits: {cpu: 1250m, memory:"
                         + " 64Mi}},";
-        PodOutputs.contains(
-                PodOutputs.of(cluster, "", ALL_RESOURCES + limits, "env"),
+        ShortLivedPods.contains(
+                ShortLivedPods.of(cluster, "", ALL_RESOURCES + limits, "env"),
                 "CPU_LIMIT=2\n",
                 "MEMORY_LIMIT=67108864\n",
                 "CPU_REQUEST=1\n",
@@ -172,7 +174,7 @@ final class EnvironmentVariableScenarios {
 
     /** Checks that missing limits default to the node's allocatable resources. */
     private static void defaults(ClusterFixture cluster) throws InterruptedException {
-        String output = PodOutputs.of(cluster, "", ALL_RESOURCES, "env");
+        String output = ShortLivedPods.of(cluster, "", ALL_RESOURCES, "env");
         Expect.that(output.matches("(?s).*CPU_LIMIT=[1-9][0-9]*\n.*"), "CPUs", output);
         Expect.that(output.matches("(?s).*MEMORY_LIMIT=[1-9][0-9]*\n.*"), "memory", output);
     }
@@ -181,7 +183,7 @@ final class EnvironmentVariableScenarios {
         String env =
                 "env: [{name: FOO, value: foo}, {name: BAR, value: bar}, {name: BOTH, value:"
                         + " '$(FOO);;$(BAR)'}],";
-        PodOutputs.contains(PodOutputs.of(cluster, "", env, "env"), "BOTH=foo;;bar\n");
+        ShortLivedPods.contains(ShortLivedPods.of(cluster, "", env, "env"), "BOTH=foo;;bar\n");
     }
 
     private static void substituted(ClusterFixture cluster, String command)
@@ -196,7 +198,7 @@ final class EnvironmentVariableScenarios {
                 """
                         .formatted(command));
         PodFixtures.awaitPhase(cluster, "pod", "Succeeded");
-        PodOutputs.contains(PodOutputs.log(cluster), "test-value");
+        ShortLivedPods.contains(ShortLivedPods.log(cluster), "test-value");
     }
 
     private static void subPath(ClusterFixture cluster) throws InterruptedException {
@@ -207,11 +209,11 @@ final class EnvironmentVariableScenarios {
                 """
                         .formatted(field("NAME", "metadata.name"));
         String output =
-                PodOutputs.of(
+                ShortLivedPods.of(
                         cluster,
                         "volumes: [{name: work, emptyDir: {}}],",
                         mounts,
                         "echo found > /logs/file; cat /whole/pod/file");
-        PodOutputs.contains(output, "found");
+        ShortLivedPods.contains(output, "found");
     }
 }

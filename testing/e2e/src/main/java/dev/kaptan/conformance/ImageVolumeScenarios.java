@@ -26,9 +26,10 @@ final class ImageVolumeScenarios {
                 """);
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         String path = "/volume/etc/nginx/nginx.conf";
-        String found = PodFiles.read(cluster, path);
+        String found = PodFileReader.read(cluster, path);
         Expect.that(found.contains("worker_processes"), "a file of the image", found);
         PodExec.run(cluster, "pod", "sh", "-c", "echo changed > " + path + " || true");
-        Expect.same(found, PodFiles.read(cluster, path), "the file after somebody wrote to it");
+        Expect.same(
+                found, PodFileReader.read(cluster, path), "the file after somebody wrote to it");
     }
 }

@@ -69,7 +69,7 @@ final class KubectlApplicationScenarios {
     }
 
     private static void logs(ClusterFixture cluster, Kubectl kubectl) throws Exception {
-        PodOutputs.of(cluster, "", "", "for i in 1 2 3 4 5; do echo line $i; done");
+        ShortLivedPods.of(cluster, "", "", "for i in 1 2 3 4 5; do echo line $i; done");
         Expect.same("line 5\n", kubectl.run("logs", "pod", "--tail=1"), "the last line");
         Expect.same("l", kubectl.run("logs", "pod", "--limit-bytes=1"), "the first byte");
         String stamped = kubectl.run("logs", "pod", "--tail=1", "--timestamps");

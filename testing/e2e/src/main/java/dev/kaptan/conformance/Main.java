@@ -70,7 +70,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private List<String> selectedTests() {
-        var ofArea = ConformanceList.areas().getOrDefault(area, List.of());
+        var ofArea = ConformanceTestList.areas().getOrDefault(area, List.of());
         return ConformanceSuite.testNames().stream()
                 .filter(sentence -> area.isEmpty() || ofArea.contains(sentence))
                 .filter(sentence -> matches.stream().anyMatch(sentence::contains))

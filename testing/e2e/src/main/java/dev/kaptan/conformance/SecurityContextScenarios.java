@@ -84,7 +84,7 @@ final class SecurityContextScenarios {
             String command,
             String expected)
             throws InterruptedException {
-        String output = PodOutputs.of(cluster, podFields, containerFields, command);
+        String output = ShortLivedPods.of(cluster, podFields, containerFields, command);
         Expect.same(expected, output.strip(), "the output of " + command);
     }
 
@@ -102,7 +102,7 @@ final class SecurityContextScenarios {
                                  containers: [{name: main, image: 'nginx:1.27'}]}}
                                 """)
                         .rejected(422);
-        PodOutputs.contains(message, "\"foo-\"", "\"bar..\"");
+        ShortLivedPods.contains(message, "\"foo-\"", "\"bar..\"");
         Expect.that(!message.contains("kernel.shmmax"), "no fault in a sound name", message);
     }
 }

@@ -84,11 +84,13 @@ final class ServiceAccountTokenScenarios {
                         .ok()
                         .at("/data/ca.crt")
                         .asString(),
-                PodFiles.read(cluster, MOUNT + "/ca.crt"),
+                PodFileReader.read(cluster, MOUNT + "/ca.crt"),
                 "the authority");
         Expect.same(
-                cluster.namespace(), PodFiles.read(cluster, MOUNT + "/namespace"), "the namespace");
-        JsonNode review = review(cluster, PodFiles.read(cluster, MOUNT + "/token"));
+                cluster.namespace(),
+                PodFileReader.read(cluster, MOUNT + "/namespace"),
+                "the namespace");
+        JsonNode review = review(cluster, PodFileReader.read(cluster, MOUNT + "/token"));
         Expect.same(
                 "system:serviceaccount:%s:tester".formatted(cluster.namespace()),
                 review.at("/status/user/username").asString(""),
@@ -117,7 +119,7 @@ final class ServiceAccountTokenScenarios {
 
     private static void projected(ClusterFixture cluster) throws InterruptedException {
         String token =
-                PodOutputs.of(
+                ShortLivedPods.of(
                                 cluster,
                                 """
                                 volumes: [{name: v, projected: {sources: [

@@ -96,7 +96,8 @@ final class SubPathExprScenarios {
         create(cluster, "part: mine", ANNOTATION);
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         PodExec.run(cluster, "pod", "sh", "-c", "echo text > /whole/mine/foo/file");
-        Expect.same("text", PodFiles.read(cluster, "/part/file").strip(), "the file in the part");
+        Expect.same(
+                "text", PodFileReader.read(cluster, "/part/file").strip(), "the file in the part");
         annotate(cluster, "other");
         PodFixtures.await(cluster, "pod", "is still ready", PodFixtures::isReady);
         cluster.delete(PodFixtures.path(cluster, "pod")).ok();

@@ -82,11 +82,11 @@ final class WebSocketScenarios {
         String query = "/exec?stdout=1&stderr=1&container=main&command=echo&command=remote+text";
         String seen = read(cluster, PodFixtures.path(cluster, "pod") + query, "channel.k8s.io");
         // Each message starts with its stream number.
-        PodOutputs.contains(seen, "\u0001remote text\n");
+        ShortLivedPods.contains(seen, "\u0001remote text\n");
     }
 
     private static void log(ClusterFixture cluster) throws Exception {
-        PodOutputs.of(cluster, "", "", "echo text of the container");
+        ShortLivedPods.of(cluster, "", "", "echo text of the container");
         String path = PodFixtures.path(cluster, "pod") + "/log?container=main";
         Expect.same("text of the container\n", read(cluster, path, "binary.k8s.io"), "the log");
     }

@@ -10,13 +10,13 @@ class ConformanceSuiteTest {
 
     @Test
     void everyTestHasAUniqueNameFromThePublicList() {
-        var list = ConformanceList.areas().values().stream().flatMap(List::stream).toList();
+        var list = ConformanceTestList.areas().values().stream().flatMap(List::stream).toList();
         assertThat(ConformanceSuite.testNames()).doesNotHaveDuplicates().isSubsetOf(list);
     }
 
     @Test
     void theReportShowsWhatFailedAndHowMuchWasNotRun() {
-        var watches = ConformanceList.areas().getOrDefault("watch", List.of());
+        var watches = ConformanceTestList.areas().getOrDefault("watch", List.of());
         var results =
                 List.of(
                         new ConformanceSuite.TestResult(watches.get(0), ""),

@@ -7,7 +7,7 @@ import static dev.kaptan.gateway.config.StrictConfigReader.required;
 
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
@@ -43,7 +43,7 @@ public final class AuthorizationConfigFile {
     }
 
     /** The configured authorizers and the other files that the configuration refers to. */
-    public record LoadedConfig(AuthorizerOrder order, List<Path> referencedFiles) {
+    public record LoadedConfig(AuthorizerChainFactory order, List<Path> referencedFiles) {
         public LoadedConfig {
             referencedFiles = List.copyOf(referencedFiles);
         }

@@ -21,7 +21,7 @@ final class EtcdLeaseManager {
     /** Limits the number of keys that one lease revocation deletes. */
     private static final int KEYS_PER_LEASE = 1000;
 
-    private final EtcdUnaryCalls calls;
+    private final EtcdUnaryCallExecutor calls;
     private final Clock clock;
     private final Map<Long, SharedLease> byTimeToLive = new HashMap<>();
 
@@ -31,7 +31,7 @@ final class EtcdLeaseManager {
         }
     }
 
-    EtcdLeaseManager(EtcdUnaryCalls calls, Clock clock) {
+    EtcdLeaseManager(EtcdUnaryCallExecutor calls, Clock clock) {
         this.calls = calls;
         this.clock = clock;
     }

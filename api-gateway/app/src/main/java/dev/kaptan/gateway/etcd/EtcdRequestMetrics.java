@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Records upstream's {@code etcd_request_duration_seconds} by operation. */
-final class EtcdRequestMetrics implements EtcdUnaryCalls.LatencyRecorder {
+final class EtcdRequestMetrics implements EtcdUnaryCallExecutor.LatencyRecorder {
 
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(5), Duration.ofMillis(25), Duration.ofMillis(100),

@@ -33,18 +33,18 @@ public final class EtcdStore implements KeyValueStore {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final ReconnectingChannel callConnection;
     private final ReconnectingChannel watchConnection;
-    private final EtcdUnaryCalls calls;
+    private final EtcdUnaryCallExecutor calls;
     private final EtcdLeaseManager leases;
     private final EtcdWatchMultiplexer watches;
 
     public EtcdStore(EtcdEndpoints endpoints, Clock clock, MeterRegistry meters) {
-        this(endpoints, clock, meters, EtcdUnaryCalls.DEADLINE);
+        this(endpoints, clock, meters, EtcdUnaryCallExecutor.DEADLINE);
     }
 
     EtcdStore(EtcdEndpoints endpoints, Clock clock, MeterRegistry meters, Duration deadline) {
         callConnection = ReconnectingChannel.of(endpoints, executor);
         watchConnection = ReconnectingChannel.of(endpoints, executor);
-        calls = new EtcdUnaryCalls(callConnection, deadline, new EtcdRequestMetrics(meters));
+        calls = new EtcdUnaryCallExecutor(callConnection, deadline, new EtcdRequestMetrics(meters));
         leases = new EtcdLeaseManager(calls, clock);
         watches = new EtcdWatchMultiplexer(watchConnection, executor);
     }

@@ -2,7 +2,7 @@ package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.server.InFlightRequests;
+import dev.kaptan.gateway.server.InFlightRequestTracker;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -31,14 +31,14 @@ public final class RequestLifecycleFilter implements Filter {
     private static final int AUDIT_ID_LENGTH = 64;
     private static final int SHORT_BODY = 64 * 1024;
 
-    private final RequestDeadlines deadlines;
-    private final InFlightRequests running;
+    private final RequestTimeoutEnforcer deadlines;
+    private final InFlightRequestTracker running;
     private final CompletionListener requests;
     private final RandomGenerator random;
 
     public RequestLifecycleFilter(
-            RequestDeadlines deadlines,
-            InFlightRequests running,
+            RequestTimeoutEnforcer deadlines,
+            InFlightRequestTracker running,
             CompletionListener requests,
             RandomGenerator random) {
         this.deadlines = deadlines;
@@ -86,7 +86,7 @@ public final class RequestLifecycleFilter implements Filter {
                 chain.doFilter(request, response);
             } catch (IOException | ServletException | RuntimeException | Error e) {
                 respondWithError(
-                        deadline.hasPassed() ? RequestDeadlines.timeoutError() : e,
+                        deadline.hasPassed() ? RequestTimeoutEnforcer.timeoutError() : e,
                         request,
                         response);
             }

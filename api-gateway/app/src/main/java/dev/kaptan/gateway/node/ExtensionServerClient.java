@@ -22,9 +22,9 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
     /** Stops an extension server from filling the heap. */
     private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
-    private final ExtensionTlsContexts tls;
+    private final ExtensionTlsContextCache tls;
 
-    public ExtensionServerClient(ExtensionTlsContexts tls) {
+    public ExtensionServerClient(ExtensionTlsContextCache tls) {
         this.tls = tls;
     }
 

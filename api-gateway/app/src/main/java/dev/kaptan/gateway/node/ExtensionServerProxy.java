@@ -19,10 +19,10 @@ import java.util.Map;
  */
 public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHandler {
 
-    private final ExtensionTlsContexts tls;
+    private final ExtensionTlsContextCache tls;
     private final ProxyExchange exchange;
 
-    public ExtensionServerProxy(ExtensionTlsContexts tls, LongRunningTracker longRunning) {
+    public ExtensionServerProxy(ExtensionTlsContextCache tls, LongRunningTracker longRunning) {
         this.tls = tls;
         this.exchange = new ProxyExchange(longRunning);
     }

@@ -75,17 +75,17 @@ record ProxyExchange(LongRunningTracker longRunning) {
             Http1Response reply, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
             throws IOException {
         response.setStatus(reply.code());
-        boolean page = links != null && ProxiedHtmlResponse.isRewritable(reply);
+        boolean page = links != null && ProxiedHtmlWriter.isRewritable(reply);
         for (var header : HopByHopHeaders.without(reply.headers())) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
                 response.addHeader(name, links.rewrite(header.getValue()));
-            } else if (!page || ProxiedHtmlResponse.keepsHeader(name)) {
+            } else if (!page || ProxiedHtmlWriter.keepsHeader(name)) {
                 response.addHeader(name, header.getValue());
             }
         }
         if (links != null && page) {
-            ProxiedHtmlResponse.copy(reply, links, response);
+            ProxiedHtmlWriter.copy(reply, links, response);
         } else {
             ResponseBodyCopier.copy(reply.body(), response);
         }

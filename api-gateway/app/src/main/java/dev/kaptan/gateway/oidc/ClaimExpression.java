@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenExcep
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
 import dev.kaptan.cel.program.ExpressionEnvironment;
-import dev.kaptan.cel.schema.JsonValues;
+import dev.kaptan.cel.schema.JsonToCelConverter;
 import dev.kaptan.cel.type.DeclaredType;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CelNull;
@@ -45,7 +45,7 @@ record ClaimExpression(String text, String variable, CelProgram program) {
     private Object evaluate(JsonNode value) {
         try {
             return program.evaluate(
-                    Map.of(variable, JsonValues.of(value)), new CostBudget(MAX_COST));
+                    Map.of(variable, JsonToCelConverter.of(value)), new CostBudget(MAX_COST));
         } catch (CelException | CostExceededException e) {
             throw new InvalidTokenException(
                     "expression '" + text + "' resulted in error: " + e.getMessage());
@@ -54,15 +54,6 @@ record ClaimExpression(String text, String variable, CelProgram program) {
 
     boolean isTrue(JsonNode value) {
         return Boolean.TRUE.equals(evaluate(value));
-    }
-
-    /** Evaluates to a string. Null becomes an empty string. */
-    String string(JsonNode value) {
-        return switch (evaluate(value)) {
-            case String result -> result;
-            case CelNull _ -> "";
-            default -> throw new InvalidTokenException("expression '" + text + "' is not a string");
-        };
     }
 
     /** Evaluates to a string or a list of strings, dropping empty strings and null. */

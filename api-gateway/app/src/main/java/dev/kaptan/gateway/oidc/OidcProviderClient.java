@@ -2,7 +2,7 @@ package dev.kaptan.gateway.oidc;
 
 import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
-import dev.kaptan.service.httpclient.ProxyEnvironment;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import java.io.IOException;
 import java.net.URI;
@@ -20,10 +20,10 @@ final class OidcProviderClient {
     private OidcProviderClient() {}
 
     static JwksSource.DocumentFetcher of(String authorities) {
-        return of(authorities, ProxyEnvironment.FROM_PROCESS_ENV);
+        return of(authorities, EnvironmentProxySelector.FROM_PROCESS_ENV);
     }
 
-    static JwksSource.DocumentFetcher of(String authorities, ProxyEnvironment proxies) {
+    static JwksSource.DocumentFetcher of(String authorities, EnvironmentProxySelector proxies) {
         HttpClient client =
                 HttpClient.newBuilder()
                         .connectTimeout(CONNECT_TIMEOUT)
@@ -33,7 +33,7 @@ final class OidcProviderClient {
         return uri -> get(client, proxies, uri);
     }
 
-    private static byte[] get(HttpClient client, ProxyEnvironment proxies, URI uri)
+    private static byte[] get(HttpClient client, EnvironmentProxySelector proxies, URI uri)
             throws IOException, InterruptedException {
         if (!"https".equals(uri.getScheme())) {
             throw new IOException("'" + uri + "' is not an https URL");

@@ -22,7 +22,7 @@ public final class ConfigFileWatcher implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final List<ReloadingValue<?>> all = new CopyOnWriteArrayList<>();
-    private final Thread thread = Thread.ofVirtual().name("followed-files").start(this::run);
+    private final Thread thread = Thread.ofVirtual().name("config-file-watcher").start(this::run);
 
     /**
      * Returns a supplier of the files' current value. After an invalid change, it keeps the

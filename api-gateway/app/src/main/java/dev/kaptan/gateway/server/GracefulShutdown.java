@@ -39,7 +39,7 @@ public final class GracefulShutdown implements SmartLifecycle {
     }
 
     private final ShutdownTarget target;
-    private final InFlightRequests requests;
+    private final InFlightRequestTracker requests;
     private final Duration delay;
     private final Duration timeout;
     private volatile @Nullable CleanShutdownConnector connector;
@@ -50,7 +50,10 @@ public final class GracefulShutdown implements SmartLifecycle {
      * @param timeout how long in-flight requests may run after the delay
      */
     public GracefulShutdown(
-            ShutdownTarget target, InFlightRequests requests, Duration delay, Duration timeout) {
+            ShutdownTarget target,
+            InFlightRequestTracker requests,
+            Duration delay,
+            Duration timeout) {
         this.target = target;
         this.requests = requests;
         this.delay = delay;

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.trace;
 
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.service.trace.TraceCollector;
+import dev.kaptan.service.trace.OtlpTraceEndpoint;
 
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
 import io.micrometer.tracing.otel.bridge.OtelTracer;
@@ -23,7 +23,7 @@ public final class RequestTraceExporter implements AutoCloseable {
      */
     public RequestTraceExporter(String endpoint) {
         this.sdk =
-                new TraceCollector(endpoint)
+                new OtlpTraceEndpoint(endpoint)
                         .sdk("kaptan-gateway")
                         .addTracerProviderCustomizer((provider, _) ->
                                 provider.setIdGenerator(

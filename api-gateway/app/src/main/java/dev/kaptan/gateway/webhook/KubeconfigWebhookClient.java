@@ -3,7 +3,7 @@ package dev.kaptan.gateway.webhook;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
-import dev.kaptan.service.httpclient.ProxyEnvironment;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +23,12 @@ public final class KubeconfigWebhookClient {
     private static final long MAX_RESPONSE_BYTES = 1 << 20;
 
     private final WebhookKubeconfig server;
-    private final ProxyEnvironment proxies;
+    private final EnvironmentProxySelector proxies;
 
     /** Created lazily, because it owns a thread and the webhook may never be called. */
     private @Nullable HttpClient client;
 
-    private KubeconfigWebhookClient(WebhookKubeconfig server, ProxyEnvironment proxies) {
+    private KubeconfigWebhookClient(WebhookKubeconfig server, EnvironmentProxySelector proxies) {
         this.server = server;
         this.proxies = proxies;
     }
@@ -56,10 +56,10 @@ public final class KubeconfigWebhookClient {
      * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid
      */
     public static KubeconfigWebhookClient read(Path kubeconfig) {
-        return read(kubeconfig, ProxyEnvironment.FROM_PROCESS_ENV);
+        return read(kubeconfig, EnvironmentProxySelector.FROM_PROCESS_ENV);
     }
 
-    static KubeconfigWebhookClient read(Path kubeconfig, ProxyEnvironment proxies) {
+    static KubeconfigWebhookClient read(Path kubeconfig, EnvironmentProxySelector proxies) {
         return new KubeconfigWebhookClient(WebhookKubeconfig.read(kubeconfig), proxies);
     }
 

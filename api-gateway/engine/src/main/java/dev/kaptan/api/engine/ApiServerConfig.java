@@ -2,7 +2,7 @@ package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
 import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
@@ -47,7 +47,7 @@ public record ApiServerConfig(
         boolean hostLocal,
         ServiceAccountKeys serviceAccounts,
         List<TokenAuthenticator> tokenAuthenticators,
-        AuthorizerOrder authorizers,
+        AuthorizerChainFactory authorizers,
         AdmissionConfig admission,
         WebhookCaller webhooks,
         KubeletStatsReader usage,

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.CertificateRequester;
+import dev.kaptan.api.engine.admission.CsrRequesterAdmission;
 import dev.kaptan.api.engine.admission.DefaultIngressClass;
 import dev.kaptan.api.engine.admission.DefaultStorageClass;
 import dev.kaptan.api.engine.admission.DefaultTolerationSeconds;
@@ -19,9 +19,9 @@ import dev.kaptan.api.engine.admission.TaintNodesByCondition;
 import dev.kaptan.api.engine.admission.certificate.CertificateApproval;
 import dev.kaptan.api.engine.admission.certificate.CertificateSigning;
 import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction;
-import dev.kaptan.api.engine.admission.certificate.ConditionTimes;
+import dev.kaptan.api.engine.admission.certificate.CsrConditionTimeDefaulter;
 import dev.kaptan.api.engine.admission.certificate.Pkcs10Validator;
-import dev.kaptan.api.engine.admission.device.DeviceRules;
+import dev.kaptan.api.engine.admission.device.DeviceRequestAdmission;
 import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
 import dev.kaptan.api.engine.admission.policy.MutatingPolicyAdmission;
 import dev.kaptan.api.engine.admission.policy.ValidatingPolicyAdmission;
@@ -32,7 +32,7 @@ import dev.kaptan.api.engine.admission.webhook.ValidatingAdmissionWebhook;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.token.BootstrapTokenAuthenticator;
 import dev.kaptan.api.engine.authentication.token.OidcDiscoveryHandler;
-import dev.kaptan.api.engine.authentication.token.ServiceAccountTokens;
+import dev.kaptan.api.engine.authentication.token.ServiceAccountTokenService;
 import dev.kaptan.api.engine.authentication.token.TokenKeys;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
@@ -40,12 +40,12 @@ import dev.kaptan.api.engine.authorization.UnionAuthorizer;
 import dev.kaptan.api.engine.authorization.explain.AccessExplainer;
 import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
-import dev.kaptan.api.engine.authorization.rbac.RoleEscalation;
+import dev.kaptan.api.engine.authorization.rbac.RbacEscalationAdmission;
 import dev.kaptan.api.engine.authorization.review.ReviewHandler;
-import dev.kaptan.api.engine.bootstrap.BootstrapObjectRestorer;
+import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
-import dev.kaptan.api.engine.endpoints.discovery.HealthChecks;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
 import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowRulesCache;
@@ -54,8 +54,8 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.extension.aggregation.ApiAggregator;
-import dev.kaptan.api.engine.extension.crd.ConversionWebhookFactory;
 import dev.kaptan.api.engine.extension.crd.CrdController;
+import dev.kaptan.api.engine.extension.crd.CrdConverterFactory;
 import dev.kaptan.api.engine.extension.crd.TerminatingCrdAdmission;
 import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
@@ -73,7 +73,7 @@ import dev.kaptan.api.engine.registry.subresource.BindingSubresource;
 import dev.kaptan.api.engine.registry.subresource.ConnectAdmission;
 import dev.kaptan.api.engine.registry.subresource.EvictionSubresource;
 import dev.kaptan.api.engine.registry.subresource.FinalizeSubresource;
-import dev.kaptan.api.engine.registry.subresource.PodStreams;
+import dev.kaptan.api.engine.registry.subresource.PodStreamResolver;
 import dev.kaptan.api.engine.registry.subresource.ProxySubresource;
 import dev.kaptan.api.engine.registry.subresource.ScaleSubresource;
 import dev.kaptan.api.engine.registry.subresource.SubresourceDispatcher;
@@ -81,7 +81,7 @@ import dev.kaptan.api.engine.registry.subresource.TokenSubresource;
 import dev.kaptan.api.engine.registry.write.CreateHandler;
 import dev.kaptan.api.engine.registry.write.DeleteCollectionHandler;
 import dev.kaptan.api.engine.registry.write.DeleteHandler;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
 import dev.kaptan.api.engine.registry.write.PatchHandler;
 import dev.kaptan.api.engine.registry.write.UpdateHandler;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
@@ -94,7 +94,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.cel.CustomResourceRules;
+import dev.kaptan.cel.CelValidationRuleCompiler;
 
 import org.jspecify.annotations.Nullable;
 
@@ -106,27 +106,27 @@ final class ApiServerEngine implements ApiServer {
 
     private static final int RETRY_AFTER_SECONDS = 1;
 
-    private static final ValidationRuleCompiler RULES = new CustomResourceRules();
+    private static final ValidationRuleCompiler RULES = new CelValidationRuleCompiler();
 
     private final ResourceRegistry registry;
 
     /** The built-in resources, which never change and which the fields below depend on. */
     private final ServedResources resources;
 
-    private final HealthChecks health;
+    private final HealthCheckRunner health;
     private final NonResourceHandler documents;
     private final WatchHandler watches;
     private final ResourceRequestDispatcher requests;
     private final RbacAuthorizer roles;
     private final Authorizer authorizer;
     private final FlowRulesCache flows;
-    private final ServiceAccountTokens tokens;
+    private final ServiceAccountTokenService tokens;
     private final TokenAuthenticator ownTokens;
     private final OidcDiscoveryHandler issuer;
     private final ServiceIpRange range;
     private final ServiceAllocator services;
     private final ClusterBootstrap bootstrap;
-    private @Nullable BootstrapObjectRestorer restorer;
+    private @Nullable BootstrapTaskScheduler restorer;
     private final CrdController crds;
     private final ApiAggregator aggregation;
     private final ApiServerConfig config;
@@ -138,14 +138,16 @@ final class ApiServerEngine implements ApiServer {
         this.config = config;
         this.registry = new ResourceRegistry(builtInKinds(), config.store(), config.storedValues());
         this.resources = registry.current();
-        this.health = new HealthChecks(config.store(), config.storedValues(), resources::unsynced);
+        this.health =
+                new HealthCheckRunner(config.store(), config.storedValues(), resources::unsynced);
         this.roles = new RbacAuthorizer(resources);
         this.flows = new FlowRulesCache(resources);
         var nodes = new NodeAuthorizer(resources, request -> roles.allows("system:node", request));
         this.authorizer = new UnionAuthorizer(config.authorizers().of(nodes, roles));
         var keys = config.serviceAccounts();
         var tokenKeys = new TokenKeys(keys.signing(), keys.verification());
-        this.tokens = new ServiceAccountTokens(resources, tokenKeys, keys.issuer(), config.clock());
+        this.tokens =
+                new ServiceAccountTokenService(resources, tokenKeys, keys.issuer(), config.clock());
         this.ownTokens =
                 TokenAuthenticator.union(
                         List.of(
@@ -163,7 +165,7 @@ final class ApiServerEngine implements ApiServer {
                         services,
                         config.clock(),
                         config.random());
-        var deletion = new ObjectDeletion(admission, services, config.clock());
+        var deletion = new ObjectDeleter(admission, services, config.clock());
         this.watches = new WatchHandler(config.clock(), config.random());
         this.requests = requests(pipeline, deletion, admission);
         this.bootstrap =
@@ -191,7 +193,7 @@ final class ApiServerEngine implements ApiServer {
                         pipeline,
                         deletion,
                         RULES,
-                        new ConversionWebhookFactory(
+                        new CrdConverterFactory(
                                 new WebhookEndpointResolver(resources),
                                 config.webhooks(),
                                 config.random()),
@@ -257,7 +259,7 @@ final class ApiServerEngine implements ApiServer {
     }
 
     private ResourceRequestDispatcher requests(
-            WritePipeline pipeline, ObjectDeletion deletion, AdmissionChain admission) {
+            WritePipeline pipeline, ObjectDeleter deletion, AdmissionChain admission) {
         var encoder = new ResponseEncoder(config.clock());
         var authenticators = new ArrayList<>(List.of(ownTokens));
         config.tokenAuthenticators().forEach(each -> authenticators.add(withServerAudience(each)));
@@ -315,16 +317,16 @@ final class ApiServerEngine implements ApiServer {
                         new ValidatingAdmissionWebhook(registry, authorizer, hooks),
                         new ResourceQuotaAdmission(resources, config.clock())),
                 List.of(
-                        new CertificateRequester(),
-                        new ConditionTimes(config.clock()),
-                        new RoleEscalation(roles),
-                        new DeviceRules(resources),
+                        new CsrRequesterAdmission(),
+                        new CsrConditionTimeDefaulter(config.clock()),
+                        new RbacEscalationAdmission(roles),
+                        new DeviceRequestAdmission(resources),
                         new TerminatingCrdAdmission(name -> crds.isTerminating(name))));
     }
 
     private SubresourceDispatcher subresources(
             WritePipeline pipeline,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             AdmissionChain admission,
             ResponseEncoder encoder) {
         return new SubresourceDispatcher(
@@ -334,7 +336,7 @@ final class ApiServerEngine implements ApiServer {
                 new FinalizeSubresource(pipeline, encoder),
                 new TokenSubresource(resources, tokens, admission, config.clock(), config.random()),
                 new ConnectAdmission(admission),
-                new PodStreams(resources, new PermissionChecker(authorizer)),
+                new PodStreamResolver(resources, new PermissionChecker(authorizer)),
                 new ProxySubresource(resources));
     }
 

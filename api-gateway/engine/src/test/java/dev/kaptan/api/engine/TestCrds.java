@@ -2,7 +2,7 @@ package dev.kaptan.api.engine;
 
 import static dev.kaptan.api.engine.TestServer.call;
 
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.testing.Polling;
@@ -66,7 +66,7 @@ final class TestCrds {
     }
 
     ObjectNode awaitCondition(String name, String condition) {
-        return await(name, each -> CrdCondition.isTrue(each, condition));
+        return await(name, each -> JsonStatusCondition.isTrue(each, condition));
     }
 
     ObjectNode await(String name, Predicate<ObjectNode> state) {

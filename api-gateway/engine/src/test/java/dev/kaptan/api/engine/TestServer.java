@@ -6,7 +6,7 @@ import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
@@ -144,7 +144,7 @@ final class TestServer implements AutoCloseable {
                                         keys.getPublic(),
                                         "https://kubernetes.default.svc.cluster.local"),
                                 List.of(),
-                                AuthorizerOrder.NODE_RBAC,
+                                AuthorizerChainFactory.NODE_RBAC,
                                 admission,
                                 webhooks,
                                 usage,

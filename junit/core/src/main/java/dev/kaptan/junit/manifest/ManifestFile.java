@@ -1,6 +1,6 @@
 package dev.kaptan.junit.manifest;
 
-import dev.kaptan.client.manifest.CrdReadiness;
+import dev.kaptan.client.manifest.CrdEstablishedWaiter;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
@@ -79,7 +79,7 @@ public final class ManifestFile {
         } catch (KubernetesClientException rejection) {
             throw manifest.rejected(rejection);
         }
-        CrdReadiness.awaitEstablished(client, object);
+        CrdEstablishedWaiter.awaitEstablished(client, object);
     }
 
     @Override

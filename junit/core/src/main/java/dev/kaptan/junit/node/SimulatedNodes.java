@@ -61,7 +61,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /** Creates the Node objects and starts running Pods. */
     public void start() {
         for (var name : names) {
-            client.resource(SimulatedNodeObjects.ready(name, clock.instant())).create();
+            client.resource(SimulatedNodeObjectFactory.ready(name, clock.instant())).create();
         }
         controller.start();
     }
@@ -141,8 +141,8 @@ public final class SimulatedNodes implements AutoCloseable {
     private void report(String name, boolean alive) {
         client.resources(Node.class)
                 .withName(name)
-                .editStatus(
-                        node -> SimulatedNodeObjects.withReadiness(node, alive, clock.instant()));
+                .editStatus(node ->
+                        SimulatedNodeObjectFactory.withReadiness(node, alive, clock.instant()));
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class DeviceSelector {
     /** Creates the CEL environment on first use, because it is expensive. */
     private static final class EnvironmentHolder {
         static final ExpressionEnvironment ENVIRONMENT =
-                ExpressionEnvironment.withBindings(Map.of(VARIABLE, SelectableDevice.TYPE));
+                ExpressionEnvironment.withBindings(Map.of(VARIABLE, CelDeviceVariable.TYPE));
     }
 
     /**
@@ -72,7 +72,7 @@ public final class DeviceSelector {
      * @param spent receives the evaluation cost, in upstream's units of about 50 ns
      * @throws DeviceSelectorException if evaluation fails
      */
-    public boolean selects(SelectableDevice device, LongConsumer spent) {
+    public boolean selects(CelDeviceVariable device, LongConsumer spent) {
         var budget = new CostBudget(MAX_COST);
         try {
             var response = program.evaluate(Map.of(VARIABLE, device), budget);

@@ -1,6 +1,6 @@
 package dev.kaptan.cel.library;
 
-import dev.kaptan.cel.value.NamedValue;
+import dev.kaptan.cel.value.NamedTypeValue;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public record AuthorizationCheck(
         CheckAuthorizer authorizer, String typeName, Map<Attribute, String> parts)
-        implements NamedValue {
+        implements NamedTypeValue {
 
     public static final String AUTHORIZER = "kubernetes.authorization.Authorizer";
     public static final String RESOURCE = "kubernetes.authorization.ResourceCheck";
@@ -49,7 +49,7 @@ public record AuthorizationCheck(
     }
 
     /** The result of an authorization check. */
-    public record Decision(boolean allowed, String reason) implements NamedValue {
+    public record Decision(boolean allowed, String reason) implements NamedTypeValue {
         static final String TYPE = "kubernetes.authorization.Decision";
 
         @Override

@@ -170,7 +170,7 @@ final class ConversionFunctions {
             case Long number -> throw new CelException("timestamp overflow");
             default -> {
                 try {
-                    yield GoTimes.parse((String) value);
+                    yield Rfc3339Parser.parse((String) value);
                 } catch (IllegalArgumentException malformed) {
                     throw CelException.conversion("string", "google.protobuf.Timestamp");
                 }

@@ -1,7 +1,7 @@
 package dev.kaptan.cel.library;
 
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.cel.value.NamedValue;
+import dev.kaptan.cel.value.NamedTypeValue;
 import dev.kaptan.cel.value.OptionalValue;
 
 import java.time.DateTimeException;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class NamedFormatFunctions {
 
     private record NamedFormat(String name, Function<String, List<String>> check)
-            implements NamedValue {
+            implements NamedTypeValue {
         @Override
         public String typeName() {
             return TYPE;
@@ -136,7 +136,7 @@ final class NamedFormatFunctions {
 
     private static boolean dateTime(String text) {
         try {
-            GoTimes.parse(text);
+            Rfc3339Parser.parse(text);
             return true;
         } catch (IllegalArgumentException malformed) {
             return false;

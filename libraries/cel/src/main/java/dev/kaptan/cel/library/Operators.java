@@ -6,8 +6,8 @@ import dev.kaptan.cel.value.CelValues;
 import dev.kaptan.cel.value.ConcatenatedList;
 import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.MapValue;
-import dev.kaptan.cel.value.MergingList;
 import dev.kaptan.cel.value.OptionalValue;
+import dev.kaptan.cel.value.SetOrMapList;
 import dev.kaptan.cel.value.UInt;
 import dev.kaptan.cel.value.ValueFormatter;
 
@@ -104,7 +104,7 @@ final class Operators {
 
     /** Concatenates two lists. Lists of type set and map are merged. */
     static List<Object> join(List<?> one, List<?> other, CostBudget budget) {
-        return one instanceof MergingList merging
+        return one instanceof SetOrMapList merging
                 ? merging.merge(other, budget)
                 : ConcatenatedList.join(one, other, budget);
     }

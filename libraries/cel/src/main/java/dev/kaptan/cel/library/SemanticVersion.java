@@ -1,6 +1,6 @@
 package dev.kaptan.cel.library;
 
-import dev.kaptan.cel.value.NamedValue;
+import dev.kaptan.cel.value.NamedTypeValue;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param preRelease the identifiers after the hyphen
  */
 public record SemanticVersion(long major, long minor, long patch, List<String> preRelease)
-        implements Comparable<SemanticVersion>, NamedValue {
+        implements Comparable<SemanticVersion>, NamedTypeValue {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");

@@ -2,7 +2,7 @@ package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.LiteralMap;
-import dev.kaptan.cel.value.NamedValue;
+import dev.kaptan.cel.value.NamedTypeValue;
 import dev.kaptan.helpers.GoStrings;
 
 import java.net.URLDecoder;
@@ -26,7 +26,7 @@ public final class UrlFunctions {
      * @param host the host with its port and, for IPv6, brackets
      */
     public record Url(String text, String scheme, String host, String path, String query)
-            implements NamedValue {
+            implements NamedTypeValue {
 
         @Override
         public String typeName() {

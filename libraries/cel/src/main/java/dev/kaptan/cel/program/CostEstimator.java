@@ -116,7 +116,7 @@ final class CostEstimator {
     }
 
     private CostRange list(CelExpr expression, List<CelExpr> elements) {
-        CostRange sum = CostRange.of(ConstructionNodes.LIST_COST);
+        CostRange sum = CostRange.of(ConstructionEvalNodes.LIST_COST);
         CostRange largest = elements.isEmpty() ? CostRange.ZERO : EMPTY_RANGE;
         for (CelExpr element : elements) {
             sum = sum.plus(cost(element));
@@ -127,7 +127,7 @@ final class CostEstimator {
     }
 
     private CostRange map(CelExpr expression, CelMap map) {
-        CostRange sum = CostRange.of(ConstructionNodes.MAP_COST);
+        CostRange sum = CostRange.of(ConstructionEvalNodes.MAP_COST);
         CostRange keys = map.entries().isEmpty() ? CostRange.ZERO : EMPTY_RANGE;
         CostRange values = keys;
         for (CelMap.Entry entry : map.entries()) {
@@ -140,7 +140,7 @@ final class CostEstimator {
     }
 
     private CostRange object(CelStruct struct) {
-        CostRange sum = CostRange.of(ConstructionNodes.OBJECT_COST);
+        CostRange sum = CostRange.of(ConstructionEvalNodes.OBJECT_COST);
         for (CelStruct.Entry entry : struct.entries()) {
             sum = sum.plus(cost(entry.value()));
         }

@@ -127,7 +127,7 @@ public final class ExpressionEnvironment {
             return compiler;
         }
         var all = new HashMap<>(objects);
-        all.putAll(ConstructedTypes.of(compiler.parse(expression)));
+        all.putAll(ConstructedTypeCollector.of(compiler.parse(expression)));
         return compiler.toCompilerBuilder().setTypeProvider(new DeclaredTypeProvider(all)).build();
     }
 

@@ -12,8 +12,8 @@ import dev.cel.common.ast.CelExprVisitor;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.kaptan.cel.library.FormatClause;
-import dev.kaptan.cel.library.GoTimes;
 import dev.kaptan.cel.library.RegexFunctions;
+import dev.kaptan.cel.library.Rfc3339Parser;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.helpers.time.GoDuration;
 
@@ -52,7 +52,7 @@ final class LiteralValidator extends CelExprVisitor {
         switch (call.function()) {
             case "matches" -> literal(call, "matches", RegexFunctions::pattern);
             case "duration" -> literal(call, "duration", GoDuration::parse);
-            case "timestamp" -> literal(call, "timestamp", GoTimes::parse);
+            case "timestamp" -> literal(call, "timestamp", Rfc3339Parser::parse);
             case "format" -> {
                 format(expr, call);
                 // Skip the same-type check, because format's argument list may mix types.

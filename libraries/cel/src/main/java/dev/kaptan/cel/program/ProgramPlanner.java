@@ -10,19 +10,19 @@ import dev.cel.common.ast.CelExpr.CelSelect;
 import dev.cel.common.ast.CelExpr.CelStruct;
 import dev.kaptan.cel.library.FunctionLibrary;
 import dev.kaptan.cel.library.LibraryFunction;
-import dev.kaptan.cel.program.AccessNodes.FieldSelection;
-import dev.kaptan.cel.program.AccessNodes.PresenceTest;
-import dev.kaptan.cel.program.AccessNodes.Variable;
-import dev.kaptan.cel.program.ConstructionNodes.Comprehension;
-import dev.kaptan.cel.program.ConstructionNodes.CreateList;
-import dev.kaptan.cel.program.ConstructionNodes.CreateMap;
-import dev.kaptan.cel.program.ConstructionNodes.CreateObject;
-import dev.kaptan.cel.program.ConstructionNodes.ElementInitializer;
+import dev.kaptan.cel.program.AccessEvalNodes.FieldSelection;
+import dev.kaptan.cel.program.AccessEvalNodes.PresenceTest;
+import dev.kaptan.cel.program.AccessEvalNodes.Variable;
+import dev.kaptan.cel.program.ConstructionEvalNodes.Comprehension;
+import dev.kaptan.cel.program.ConstructionEvalNodes.CreateList;
+import dev.kaptan.cel.program.ConstructionEvalNodes.CreateMap;
+import dev.kaptan.cel.program.ConstructionEvalNodes.CreateObject;
+import dev.kaptan.cel.program.ConstructionEvalNodes.ElementInitializer;
 import dev.kaptan.cel.program.EvalNode.Constant;
-import dev.kaptan.cel.program.LogicNodes.AndOr;
-import dev.kaptan.cel.program.LogicNodes.Conditional;
-import dev.kaptan.cel.program.LogicNodes.NotStrictlyFalse;
-import dev.kaptan.cel.program.LogicNodes.OptionalOr;
+import dev.kaptan.cel.program.ShortCircuitEvalNodes.AndOr;
+import dev.kaptan.cel.program.ShortCircuitEvalNodes.Conditional;
+import dev.kaptan.cel.program.ShortCircuitEvalNodes.NotStrictlyFalse;
+import dev.kaptan.cel.program.ShortCircuitEvalNodes.OptionalOr;
 import dev.kaptan.cel.value.BytesValue;
 import dev.kaptan.cel.value.CelNull;
 import dev.kaptan.cel.value.CostBudget;
@@ -143,9 +143,10 @@ final class ProgramPlanner {
         }
         if (CONVERSIONS.contains(name) && arguments.getFirst() instanceof Constant(Object value)) {
             return new Constant(
-                    CallNode.call(function, new Object[] {value}, new CostBudget(Long.MAX_VALUE)));
+                    CallEvalNode.call(
+                            function, new Object[] {value}, new CostBudget(Long.MAX_VALUE)));
         }
-        return new CallNode(function, RuntimeCallCost.of(name), arguments);
+        return new CallEvalNode(function, RuntimeCallCost.of(name), arguments);
     }
 
     private EvalNode list(CelExpr expression) {

@@ -24,7 +24,7 @@ class JsonList extends AbstractList<Object> implements RandomAccess {
 
     @Override
     public Object get(int index) {
-        return JsonValues.of(json.get(index), type);
+        return JsonToCelConverter.of(json.get(index), type);
     }
 
     @Override

@@ -14,7 +14,7 @@ record JsonMap(JsonNode json, @Nullable SchemaType type) implements MapValue {
     @Override
     public @Nullable Object get(Object key) {
         JsonNode value = key instanceof String name ? json.get(name) : null;
-        return value == null ? null : JsonValues.of(value, type);
+        return value == null ? null : JsonToCelConverter.of(value, type);
     }
 
     @Override

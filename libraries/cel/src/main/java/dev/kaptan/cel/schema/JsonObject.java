@@ -23,7 +23,9 @@ record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
         if (value == null) {
             return null;
         }
-        return field == null ? JsonValues.of(value) : JsonValues.of(value, field.type());
+        return field == null
+                ? JsonToCelConverter.of(value)
+                : JsonToCelConverter.of(value, field.type());
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.kaptan.cel.schema;
 
 import dev.kaptan.cel.value.CelValues;
 import dev.kaptan.cel.value.CostBudget;
-import dev.kaptan.cel.value.MergingList;
+import dev.kaptan.cel.value.SetOrMapList;
 
 import tools.jackson.databind.JsonNode;
 
@@ -13,7 +13,7 @@ import java.util.List;
  * A list with {@code x-kubernetes-list-type: set}. Equality ignores order, and {@code +} appends
  * only missing elements.
  */
-final class JsonSet extends JsonList implements MergingList {
+final class JsonSet extends JsonList implements SetOrMapList {
 
     JsonSet(JsonNode json, SchemaType type) {
         super(json, type);

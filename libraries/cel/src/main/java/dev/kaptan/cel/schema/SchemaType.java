@@ -130,7 +130,7 @@ public final class SchemaType {
      * @throws dev.kaptan.cel.value.CelException if it does not match the schema
      */
     public Object valueOf(JsonNode json) {
-        return JsonValues.of(json, this);
+        return JsonToCelConverter.of(json, this);
     }
 
     /** Returns the declared type of each field. */

@@ -23,7 +23,7 @@ public final class CelValues {
             case String one when right instanceof String other -> equalText(one, other, budget);
             case Number one -> isNumber(right) && equalNumbers(one, right);
             case UInt one -> isNumber(right) && equalNumbers(one, right);
-            case MergingList one when right instanceof List<?> other -> one.sameAs(other, budget);
+            case SetOrMapList one when right instanceof List<?> other -> one.sameAs(other, budget);
             case List<?> one -> right instanceof List<?> other && equalLists(one, other, budget);
             case MapValue one -> right instanceof MapValue other && equalMaps(one, other, budget);
             case ObjectValue one ->

@@ -3,7 +3,7 @@ package dev.kaptan.cel.value;
 import org.jspecify.annotations.Nullable;
 
 /** A CEL optional value. */
-public record OptionalValue(@Nullable Object content) implements NamedValue {
+public record OptionalValue(@Nullable Object content) implements NamedTypeValue {
 
     public static final OptionalValue NONE = new OptionalValue(null);
 

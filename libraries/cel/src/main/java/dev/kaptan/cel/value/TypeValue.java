@@ -35,7 +35,7 @@ public record TypeValue(String name) {
             case Quantity quantity -> "kubernetes.Quantity";
             case IpAddress address -> "net.IP";
             case IpPrefix prefix -> "net.CIDR";
-            case NamedValue named -> named.typeName();
+            case NamedTypeValue named -> named.typeName();
             default -> throw new IllegalArgumentException("no CEL value: " + value.getClass());
         };
     }

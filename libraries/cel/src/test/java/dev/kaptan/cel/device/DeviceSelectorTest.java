@@ -14,8 +14,8 @@ import java.util.List;
 
 class DeviceSelectorTest {
 
-    private static final SelectableDevice DEVICE =
-            new SelectableDevice("dra.example.com", false)
+    private static final CelDeviceVariable DEVICE =
+            new CelDeviceVariable("dra.example.com", false)
                     .attribute("model", "fish")
                     .attribute("cores", 4L)
                     .attribute("fast", true)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.cel.schema.CelJsonConverter;
+import dev.kaptan.cel.schema.CelToJsonConverter;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.ConstructedObject;
 import dev.kaptan.cel.value.CostBudget;
@@ -51,7 +51,7 @@ class PatchExpressionTest {
     void constructsObjectsAndJsonPatches(String expression, String type, String json)
             throws CompileException {
         assertThat(PATCHES.compile(expression).resultType()).isEqualTo(type);
-        assertThat(CelJsonConverter.of(value(expression))).isEqualTo(Json.parse(json));
+        assertThat(CelToJsonConverter.of(value(expression))).isEqualTo(Json.parse(json));
     }
 
     @ParameterizedTest
@@ -87,6 +87,6 @@ class PatchExpressionTest {
     @ValueSource(strings = {"{1: 'a'}", "type(1)", "1.0 / 0.0"})
     void aValueWithoutAJsonFormIsAnError(String expression) throws CompileException {
         Object value = value(expression);
-        assertThatThrownBy(() -> CelJsonConverter.of(value)).isInstanceOf(CelException.class);
+        assertThatThrownBy(() -> CelToJsonConverter.of(value)).isInstanceOf(CelException.class);
     }
 }

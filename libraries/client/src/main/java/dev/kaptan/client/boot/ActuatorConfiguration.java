@@ -37,7 +37,7 @@ import org.springframework.context.annotation.Configuration;
  * auto-configuration.
  *
  * <p>The auto-configurations are listed explicitly because standalone mode has those of all
- * services on the class path. {@link ServiceDefaults} sets the paths.
+ * services on the class path. {@link SpringApplicationFactory} sets the paths.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({

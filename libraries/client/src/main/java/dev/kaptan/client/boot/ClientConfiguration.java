@@ -1,7 +1,7 @@
 package dev.kaptan.client.boot;
 
 import dev.kaptan.client.cache.SharedInformers;
-import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.RestClientMetrics;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
@@ -33,7 +33,7 @@ public class ClientConfiguration {
     @Bean(destroyMethod = "close")
     KubernetesClient kubernetesClient(
             ClientProperties properties, ComponentIdentity component, MeterRegistry registry) {
-        return ApiConnection.open(
+        return KubernetesClientFactory.open(
                 properties.credentials(), component.name(), new RestClientMetrics(registry));
     }
 

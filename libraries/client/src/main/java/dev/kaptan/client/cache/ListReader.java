@@ -36,7 +36,7 @@ final class ListReader {
         return read(
                 body,
                 (parser, items, undecodable) -> {
-                    items.add(InformerJson.MAPPER.readValue(parser, type));
+                    items.add(InformerJsonMapper.MAPPER.readValue(parser, type));
                 });
     }
 
@@ -46,9 +46,9 @@ final class ListReader {
         return read(
                 body,
                 (parser, items, undecodable) -> {
-                    JsonNode item = InformerJson.MAPPER.readTree(parser);
+                    JsonNode item = InformerJsonMapper.MAPPER.readTree(parser);
                     try {
-                        items.add(InformerJson.MAPPER.treeToValue(item, type));
+                        items.add(InformerJsonMapper.MAPPER.treeToValue(item, type));
                     } catch (DatabindException unfit) {
                         undecodable.add(UndecodableObject.of(item, type, unfit));
                     }
@@ -62,7 +62,7 @@ final class ListReader {
 
     private static <T> ListChunk<T> read(InputStream body, ItemReader<T> reader)
             throws IOException {
-        try (var parser = InformerJson.MAPPER.createParser(body)) {
+        try (var parser = InformerJsonMapper.MAPPER.createParser(body)) {
             return read(parser, reader);
         } catch (DatabindException unfit) {
             throw unfit;
@@ -79,7 +79,8 @@ final class ListReader {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
-                case "metadata" -> meta = InformerJson.MAPPER.readValue(parser, ListMeta.class);
+                case "metadata" ->
+                        meta = InformerJsonMapper.MAPPER.readValue(parser, ListMeta.class);
                 case "items" -> readItems(parser, reader, items, undecodable);
                 default -> parser.skipChildren();
             }

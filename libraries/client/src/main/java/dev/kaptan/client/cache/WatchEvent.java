@@ -36,7 +36,7 @@ sealed interface WatchEvent<T> {
      */
     static <T extends HasMetadata> WatchEvent<T> parse(byte[] line, Class<T> type)
             throws IOException {
-        try (var parser = InformerJson.MAPPER.createParser(line)) {
+        try (var parser = InformerJsonMapper.MAPPER.createParser(line)) {
             parser.nextToken();
             if (!"type".equals(parser.nextName())) {
                 throw new IOException("a watch event must start with its type");
@@ -53,7 +53,7 @@ sealed interface WatchEvent<T> {
 
     private static <T> WatchEvent<T> unreadable(
             byte[] line, Class<T> type, DatabindException cause) {
-        var event = InformerJson.MAPPER.readTree(line);
+        var event = InformerJsonMapper.MAPPER.readTree(line);
         return new DecodeFailed<>(
                 UndecodableObject.of(event.path("object"), type, cause),
                 event.path("type").asString("").equals("DELETED"));
@@ -68,10 +68,10 @@ sealed interface WatchEvent<T> {
     private static <T extends HasMetadata> WatchEvent<T> read(
             JsonParser parser, String eventType, Class<T> type) throws IOException {
         if (eventType.equals("ERROR")) {
-            var status = InformerJson.MAPPER.readValue(parser, Status.class);
+            var status = InformerJsonMapper.MAPPER.readValue(parser, Status.class);
             throw new ListWatchException(status.getCode(), status.getMessage());
         }
-        var object = InformerJson.MAPPER.readValue(parser, type);
+        var object = InformerJsonMapper.MAPPER.readValue(parser, type);
         return switch (eventType) {
             case "ADDED", "MODIFIED" -> new AddedOrModified<>(object);
             case "DELETED" -> new Deleted<>(object);

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a list in pages, so that no response exceeds the size limit of {@link ApiConnection}. */
+/**
+ * Reads a list in pages, so that no response exceeds the size limit of {@link
+ * KubernetesClientFactory}.
+ */
 public final class ListPager {
 
     /** client-go's page size. */
@@ -60,7 +63,7 @@ public final class ListPager {
 
     private static boolean isTooLarge(@Nullable Throwable failure) {
         return failure != null
-                && (failure instanceof ResponseLimits.TooLargeException
+                && (failure instanceof ResponseLimitInterceptor.TooLargeException
                         || isTooLarge(failure.getCause()));
     }
 }

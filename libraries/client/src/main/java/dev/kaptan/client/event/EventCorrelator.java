@@ -32,10 +32,10 @@ final class EventCorrelator {
     /** What to do with an event. */
     sealed interface CorrelationResult {
         /** Create the Event, then pass its name to {@link #created}. */
-        record NewEvent(ObjectEvent event, RecordedSeries series) implements CorrelationResult {}
+        record NewEvent(EventContent event, RecordedSeries series) implements CorrelationResult {}
 
         /** Update the existing Event. */
-        record RepeatedEvent(ObjectEvent event, String name, RecordedSeries series)
+        record RepeatedEvent(EventContent event, String name, RecordedSeries series)
                 implements CorrelationResult {}
 
         /** Drop the event, because its object has exceeded the rate limit. */
@@ -60,7 +60,7 @@ final class EventCorrelator {
 
     private record SimilarMessages(Set<String> messages, Instant last) {}
 
-    CorrelationResult correlate(ObjectEvent event, Instant now) {
+    CorrelationResult correlate(EventContent event, Instant now) {
         var aggregationKey = new AggregationKey(subject(event), event.type(), event.reason());
         boolean combined = shouldAggregate(aggregationKey, event.message(), now);
         var observed = observe(combined ? aggregationKey : event, now);
@@ -91,7 +91,7 @@ final class EventCorrelator {
      * Returns the rate limit key. It omits the fieldPath, so that a Pod's containers share one
      * limit.
      */
-    private static SourceAndObject subject(ObjectEvent event) {
+    private static SourceAndObject subject(EventContent event) {
         var whole = new ObjectReferenceBuilder(event.regarding()).withFieldPath(null).build();
         return new SourceAndObject(event.source(), whole);
     }

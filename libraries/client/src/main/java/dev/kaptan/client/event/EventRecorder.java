@@ -66,7 +66,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /** An event and the sink to write it to. */
-    private record QueuedEvent(ObjectEvent event, EventSink sink) {}
+    private record QueuedEvent(EventContent event, EventSink sink) {}
 
     private EventRecorder(EventRecorder shared, String component, EventSink sink) {
         this.sink = sink;
@@ -109,7 +109,7 @@ public final class EventRecorder implements AutoCloseable {
 
     /** Records an event for a reference, such as one with the {@code fieldPath} of a container. */
     public void record(ObjectReference regarding, EventType type, String reason, String message) {
-        var event = new ObjectEvent(component, regarding, type, reason, message);
+        var event = new EventContent(component, regarding, type, reason, message);
         if (queue.offer(new QueuedEvent(event, sink))) {
             return;
         }
@@ -163,7 +163,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private void repeat(
             EventSink sink,
-            ObjectEvent event,
+            EventContent event,
             String name,
             EventCorrelator.RecordedSeries series,
             Instant now) {
@@ -178,7 +178,10 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private void create(
-            EventSink sink, ObjectEvent event, EventCorrelator.RecordedSeries series, Instant now) {
+            EventSink sink,
+            EventContent event,
+            EventCorrelator.RecordedSeries series,
+            Instant now) {
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
         var name = event.regarding().getName() + "." + Long.toHexString(nanos);
         sink.create(toApiEvent(event, name, series, now));
@@ -186,7 +189,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private Event toApiEvent(
-            ObjectEvent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
+            EventContent event, String name, EventCorrelator.RecordedSeries series, Instant now) {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace(event))
@@ -206,7 +209,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /** Events for cluster-scoped objects go to the default namespace, as in upstream's clients. */
-    private static String namespace(ObjectEvent event) {
+    private static String namespace(EventContent event) {
         var namespace = event.regarding().getNamespace();
         return namespace == null || namespace.isEmpty() ? "default" : namespace;
     }

@@ -26,11 +26,11 @@ public interface EventSink {
 
             @Override
             public void repeat(Event event) {
-                var told = new LinkedHashMap<String, Object>();
-                told.put("count", event.getCount());
-                told.put("lastTimestamp", event.getLastTimestamp());
-                told.put("message", event.getMessage());
-                var patch = client.getKubernetesSerialization().asJson(told);
+                var patchFields = new LinkedHashMap<String, Object>();
+                patchFields.put("count", event.getCount());
+                patchFields.put("lastTimestamp", event.getLastTimestamp());
+                patchFields.put("message", event.getMessage());
+                var patch = client.getKubernetesSerialization().asJson(patchFields);
                 client.v1().events().resource(event).patch(merge, patch);
             }
         };

@@ -54,9 +54,9 @@ public record ResolvedListener(
                 secure && unresolved == null ? secret : null);
     }
 
-    /** Returns the listener's hostname in the format of {@link Hostnames}. */
+    /** Returns the listener's hostname in the format of {@link HostnameMatcher}. */
     public String host() {
-        return requireNonNullElse(listener.getHostname(), Hostnames.ANY);
+        return requireNonNullElse(listener.getHostname(), HostnameMatcher.ANY);
     }
 
     /** Returns whether two TLS listeners on the same port have overlapping hostnames. */
@@ -64,7 +64,7 @@ public record ResolvedListener(
         return secure
                 && other.secure
                 && listener.getPort().equals(other.listener.getPort())
-                && Hostnames.overlap(host(), other.host());
+                && HostnameMatcher.overlap(host(), other.host());
     }
 
     /** Returns whether the listener serves requests once its certificate is available. */

@@ -27,7 +27,7 @@ public sealed interface RouteAttachment {
     /**
      * The hostnames for which a listener accepts a route.
      *
-     * @param names in the format of {@link Hostnames}
+     * @param names in the format of {@link HostnameMatcher}
      */
     record ListenerHostnames(ResolvedListener listener, List<String> names) {
         public ListenerHostnames {
@@ -79,7 +79,7 @@ public sealed interface RouteAttachment {
                         .map(each ->
                                 new ListenerHostnames(
                                         each,
-                                        Hostnames.intersect(
+                                        HostnameMatcher.intersect(
                                                 each.host(), route.getSpec().getHostnames())))
                         .filter(each -> !each.names().isEmpty())
                         .toList();

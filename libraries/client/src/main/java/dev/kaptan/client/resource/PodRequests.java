@@ -1,7 +1,7 @@
 package dev.kaptan.client.resource;
 
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.resource.PodResourceSum;
-import dev.kaptan.helpers.resource.Resources;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,39 +25,45 @@ public final class PodRequests {
 
     private PodRequests() {}
 
-    public static Resources of(Pod pod) {
+    public static ComputeResourceAmounts of(Pod pod) {
         return effective(pod.getSpec());
     }
 
-    public static Resources effective(PodSpec spec) {
+    public static ComputeResourceAmounts effective(PodSpec spec) {
         return total(spec, PodRequests::ofContainer);
     }
 
     /** Like {@link #effective}, but with default requests for containers that declare none. */
-    public static Resources nonZero(PodSpec spec) {
+    public static ComputeResourceAmounts nonZero(PodSpec spec) {
         return total(spec, PodRequests::nonZeroOfContainer);
     }
 
-    private static Resources total(PodSpec spec, Function<Container, Resources> need) {
-        var sum = new PodResourceSum<>(Resources.NONE, Resources::plus, Resources::max);
+    private static ComputeResourceAmounts total(
+            PodSpec spec, Function<Container, ComputeResourceAmounts> need) {
+        var sum =
+                new PodResourceSum<>(
+                        ComputeResourceAmounts.NONE,
+                        ComputeResourceAmounts::plus,
+                        ComputeResourceAmounts::max);
         for (Container init : spec.getInitContainers()) {
             sum.addInitContainer(need.apply(init), init.getRestartPolicy());
         }
         spec.getContainers().forEach(container -> sum.addContainer(need.apply(container)));
-        Resources larger = withPodLevel(sum.total(), spec);
+        ComputeResourceAmounts larger = withPodLevel(sum.total(), spec);
         return larger.plus(ResourceLists.resources(spec.getOverhead()));
     }
 
     /** Pod-level requests override the sum of the container requests (KEP-2837). */
-    private static Resources withPodLevel(Resources summed, PodSpec spec) {
+    private static ComputeResourceAmounts withPodLevel(
+            ComputeResourceAmounts summed, PodSpec spec) {
         if (spec.getResources() == null) {
             return summed;
         }
         Map<String, Quantity> stated =
                 requestsOrLimits(
                         spec.getResources().getRequests(), spec.getResources().getLimits());
-        Resources podLevel = ResourceLists.resources(stated);
-        return new Resources(
+        ComputeResourceAmounts podLevel = ResourceLists.resources(stated);
+        return new ComputeResourceAmounts(
                 stated.containsKey("cpu") ? podLevel.cpuMillis() : summed.cpuMillis(),
                 stated.containsKey("memory") ? podLevel.memoryBytes() : summed.memoryBytes(),
                 summed.ephemeralBytes(),
@@ -65,14 +71,14 @@ public final class PodRequests {
     }
 
     /** Returns the container's requests. A missing request defaults to the limit. */
-    public static Resources ofContainer(Container container) {
+    public static ComputeResourceAmounts ofContainer(Container container) {
         return ResourceLists.resources(declaredBy(container));
     }
 
-    private static Resources nonZeroOfContainer(Container container) {
+    private static ComputeResourceAmounts nonZeroOfContainer(Container container) {
         Map<String, Quantity> stated = declaredBy(container);
-        Resources requested = ResourceLists.resources(stated);
-        return new Resources(
+        ComputeResourceAmounts requested = ResourceLists.resources(stated);
+        return new ComputeResourceAmounts(
                 stated.containsKey("cpu") ? requested.cpuMillis() : ASSUMED_CPU_MILLIS,
                 stated.containsKey("memory") ? requested.memoryBytes() : ASSUMED_MEMORY_BYTES,
                 requested.ephemeralBytes(),

@@ -1,6 +1,6 @@
 package dev.kaptan.client.resource;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 
@@ -11,16 +11,19 @@ import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Converts API resource lists to {@link Resources}, rounding fractions up as upstream does. */
+/**
+ * Converts API resource lists to {@link ComputeResourceAmounts}, rounding fractions up as upstream
+ * does.
+ */
 public final class ResourceLists {
 
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private ResourceLists() {}
 
-    public static Resources resources(@Nullable Map<String, Quantity> quantities) {
+    public static ComputeResourceAmounts resources(@Nullable Map<String, Quantity> quantities) {
         if (quantities == null || quantities.isEmpty()) {
-            return Resources.NONE;
+            return ComputeResourceAmounts.NONE;
         }
         long cpu = 0;
         long memory = 0;
@@ -34,7 +37,7 @@ public final class ResourceLists {
                 default -> extended.put(entry.getKey(), whole(entry.getValue(), 0));
             }
         }
-        return new Resources(cpu, memory, ephemeral, extended);
+        return new ComputeResourceAmounts(cpu, memory, ephemeral, extended);
     }
 
     /** Returns the quantity times 10^{@code shift}, rounded up. */

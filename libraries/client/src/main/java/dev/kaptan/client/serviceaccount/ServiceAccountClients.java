@@ -1,6 +1,6 @@
 package dev.kaptan.client.serviceaccount;
 
-import dev.kaptan.client.connect.ApiConnection;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -51,7 +51,7 @@ public final class ServiceAccountClients implements AutoCloseable {
         var agent = component.getConfiguration().getUserAgent();
         var headers = new ServiceAccountTokenInterceptor(tokens, namespace, agent);
         return new ServiceAccountClients(
-                ApiConnection.withoutCredentials(component, headers), "", true);
+                KubernetesClientFactory.withoutCredentials(component, headers), "", true);
     }
 
     /**

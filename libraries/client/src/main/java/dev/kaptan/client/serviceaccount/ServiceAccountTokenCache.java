@@ -11,7 +11,7 @@ final class ServiceAccountTokenCache {
     private final KubernetesClient component;
     private final String namespace;
     private final InstantSource clock;
-    private final Map<String, ServiceAccountToken> tokens = new ConcurrentHashMap<>();
+    private final Map<String, RenewingServiceAccountToken> tokens = new ConcurrentHashMap<>();
 
     ServiceAccountTokenCache(KubernetesClient component, String namespace, InstantSource clock) {
         this.component = component;
@@ -29,8 +29,9 @@ final class ServiceAccountTokenCache {
         return token(account).replaceRejected(rejected);
     }
 
-    private ServiceAccountToken token(String account) {
+    private RenewingServiceAccountToken token(String account) {
         return tokens.computeIfAbsent(
-                account, name -> new ServiceAccountToken(component, namespace, name, clock));
+                account,
+                name -> new RenewingServiceAccountToken(component, namespace, name, clock));
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.client.trace;
 
-import dev.kaptan.service.trace.TraceCollector;
+import dev.kaptan.service.trace.OtlpTraceEndpoint;
 
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
 import io.micrometer.tracing.otel.bridge.OtelTracer;
@@ -26,7 +26,7 @@ public class TracingConfiguration {
     SpanRecordingPodTracer podTrace(
             @Value("${" + ENDPOINT + "}") String endpoint,
             @Value("${spring.application.name}") String service) {
-        var sdk = new TraceCollector(endpoint).sdk(service).build().getOpenTelemetrySdk();
+        var sdk = new OtlpTraceEndpoint(endpoint).sdk(service).build().getOpenTelemetrySdk();
         var tracer =
                 new OtelTracer(
                         sdk.getTracer("dev.kaptan"), new OtelCurrentTraceContext(), event -> {});

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -50,7 +50,7 @@ class MetricsAuthConfigurationTest {
     void start() {
         server = new LoopbackServer(Clock.systemUTC());
         client =
-                ApiConnection.open(
+                KubernetesClientFactory.open(
                         new Credentials.Explicit(server.url(), null, null, null, null), "test");
         create(
                 """
@@ -75,7 +75,7 @@ class MetricsAuthConfigurationTest {
                 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: system:serviceaccounts:monitoring}
                 """);
         context =
-                ServiceDefaults.application(Service.class, "test", 0)
+                SpringApplicationFactory.application(Service.class, "test", 0)
                         .run("--kaptan.client.master=" + server.url());
     }
 

@@ -54,7 +54,7 @@ class ServiceStartTest {
     }
 
     private static ConfigurableApplicationContext start(String... args) {
-        return ServiceDefaults.application(Service.class, "test", 0).run(args);
+        return SpringApplicationFactory.application(Service.class, "test", 0).run(args);
     }
 
     private static HttpResponse<String> get(ConfigurableApplicationContext context, String path)

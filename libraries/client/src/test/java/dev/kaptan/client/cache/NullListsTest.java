@@ -2,8 +2,8 @@ package dev.kaptan.client.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -17,7 +17,7 @@ class NullListsTest {
 
     @Test
     void informersReadNullListsAsEmpty() {
-        var slice = InformerJson.MAPPER.readValue(SLICE, EndpointSlice.class);
+        var slice = InformerJsonMapper.MAPPER.readValue(SLICE, EndpointSlice.class);
         assertThat(slice.getPorts()).isEmpty();
         assertThat(slice.getEndpoints()).isEmpty();
     }
@@ -25,7 +25,7 @@ class NullListsTest {
     @Test
     void clientsReadNullListsAsEmpty() {
         var server = new Credentials.Explicit("http://127.0.0.1:1", null, null, null, null);
-        try (var client = ApiConnection.open(server, "test")) {
+        try (var client = KubernetesClientFactory.open(server, "test")) {
             var json = client.getKubernetesSerialization();
             assertThat(json.unmarshal(SLICE, EndpointSlice.class).getPorts()).isEmpty();
             assertThat(json.unmarshal("{\"items\": null}", PodList.class).getItems()).isEmpty();

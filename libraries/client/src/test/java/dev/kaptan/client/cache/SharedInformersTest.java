@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -52,7 +52,7 @@ class SharedInformersTest {
         server.start();
         var url = "http://127.0.0.1:" + server.getAddress().getPort();
         client =
-                ApiConnection.open(
+                KubernetesClientFactory.open(
                         new Credentials.Explicit(url, null, null, null, null), "informers-test");
         informers = new SharedInformers(client, SkippedObjectListener.toLog());
         informers.of(ConfigMap.class).handle(new RecordingHandler());

@@ -52,7 +52,7 @@ class NameValidatingClientTest {
         server.start();
         var address = "http://127.0.0.1:" + server.getAddress().getPort();
         client =
-                ApiConnection.open(
+                KubernetesClientFactory.open(
                         new Credentials.Explicit(address, null, null, null, "t"), "test");
     }
 
@@ -79,7 +79,8 @@ class NameValidatingClientTest {
     void noClientSendsANameThatIsNotAValidPathSegment(String name) {
         try (var accounts =
                         ServiceAccountClients.open(client, "kube-system", InstantSource.system());
-                var anonymous = ApiConnection.withoutCredentials(client, new Interceptor() {})) {
+                var anonymous =
+                        KubernetesClientFactory.withoutCredentials(client, new Interceptor() {})) {
             for (var each : List.of(client, anonymous, accounts.of("controller"))) {
                 var map =
                         new ConfigMapBuilder()

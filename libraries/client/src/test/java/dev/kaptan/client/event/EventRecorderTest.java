@@ -152,7 +152,7 @@ class EventRecorderTest {
     void rateLimitedEventsAreStillCounted() {
         var correlator = new EventCorrelator();
         var event =
-                new ObjectEvent(
+                new EventContent(
                         "tester",
                         ObjectReferences.to(pod),
                         EventType.WARNING,

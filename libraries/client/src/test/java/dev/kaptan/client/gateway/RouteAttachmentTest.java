@@ -116,19 +116,19 @@ class RouteAttachmentTest {
         ", a.example, a.example"
     })
     void usesOnlyHostnamesCommonToListenerAndRoute(String listener, String route, String expected) {
-        assertThat(Hostnames.intersect(listener, List.of(route.split(" "))))
+        assertThat(HostnameMatcher.intersect(listener, List.of(route.split(" "))))
                 .isEqualTo(expected == null ? List.of() : List.of(expected.split(" ")));
     }
 
     @Test
     void matchesTheExactHostFirstThenTheNearestWildcard() {
-        assertThat(Hostnames.patternsMatching("a.b.example"))
+        assertThat(HostnameMatcher.patternsMatching("a.b.example"))
                 .containsExactly("a.b.example", "*.b.example", "*.example", "");
     }
 
     /** A header can contain 16,000 dots, and one wildcard name per dot would exhaust memory. */
     @Test
     void aHostTooLongForDnsMatchesNoHostname() {
-        assertThat(Hostnames.patternsMatching("a.".repeat(16_000))).containsExactly("");
+        assertThat(HostnameMatcher.patternsMatching("a.".repeat(16_000))).containsExactly("");
     }
 }

@@ -4,12 +4,12 @@ package dev.kaptan.helpers.net;
  * A range of IPv4 addresses, for example {@code 10.244.0.0/16}. The constructor clears the host
  * bits of {@code first}.
  */
-public record Ipv4Cidr(Ipv4 first, int prefix) {
+public record Ipv4Cidr(Ipv4Address first, int prefix) {
     public Ipv4Cidr {
         if (prefix < 0 || prefix > 32) {
             throw new IllegalArgumentException("prefix length " + prefix + " is not in 0..32");
         }
-        first = new Ipv4(first.bits() & mask(prefix));
+        first = new Ipv4Address(first.bits() & mask(prefix));
     }
 
     /**
@@ -21,7 +21,7 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
         int slash = text.indexOf('/');
         try {
             return new Ipv4Cidr(
-                    Ipv4.parse(text.substring(0, Math.max(slash, 0))),
+                    Ipv4Address.parse(text.substring(0, Math.max(slash, 0))),
                     Integer.parseInt(text.substring(slash + 1)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
@@ -34,7 +34,7 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
      *
      * @throws IllegalArgumentException if the prefix is not 8 to 30, or host bits are set
      */
-    public static Ipv4Cidr subnet(Ipv4 first, int prefix) {
+    public static Ipv4Cidr subnet(Ipv4Address first, int prefix) {
         if (prefix < 8 || prefix > 30) {
             throw new IllegalArgumentException("prefix must be 8 to 30, is " + prefix);
         }
@@ -55,7 +55,7 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
         if (parts.length != 2 || !parts[1].matches("\\d{1,2}")) {
             throw new IllegalArgumentException("range must be like 10.244.0.0/16, is " + text);
         }
-        return subnet(Ipv4.parse(parts[0]), Integer.parseInt(parts[1]));
+        return subnet(Ipv4Address.parse(parts[0]), Integer.parseInt(parts[1]));
     }
 
     private static int mask(int prefix) {
@@ -63,8 +63,8 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
     }
 
     /** Returns the netmask, such as 255.255.0.0. */
-    public Ipv4 mask() {
-        return new Ipv4(mask(prefix));
+    public Ipv4Address mask() {
+        return new Ipv4Address(mask(prefix));
     }
 
     /** Returns the number of addresses, at most {@link Integer#MAX_VALUE}. */
@@ -73,15 +73,15 @@ public record Ipv4Cidr(Ipv4 first, int prefix) {
     }
 
     /** Returns the first usable address, which is reserved for the default gateway. */
-    public Ipv4 gateway() {
+    public Ipv4Address gateway() {
         return first.plus(1);
     }
 
-    public Ipv4 last() {
-        return new Ipv4(first.bits() | ~mask(prefix));
+    public Ipv4Address last() {
+        return new Ipv4Address(first.bits() | ~mask(prefix));
     }
 
-    public boolean contains(Ipv4 address) {
+    public boolean contains(Ipv4Address address) {
         return (address.bits() & mask(prefix)) == first.bits();
     }
 

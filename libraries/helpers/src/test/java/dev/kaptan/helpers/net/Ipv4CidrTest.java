@@ -21,8 +21,8 @@ class Ipv4CidrTest {
         assertThat(cluster.contains(Ipv4Cidr.parseSubnet("10.244.7.0/24"))).isTrue();
         assertThat(cluster.contains(Ipv4Cidr.parseSubnet("10.245.0.0/24"))).isFalse();
         assertThat(cluster.contains(Ipv4Cidr.parseSubnet("10.0.0.0/8"))).isFalse();
-        assertThat(cluster.contains(Ipv4.parse("10.244.255.255"))).isTrue();
-        assertThat(cluster.contains(Ipv4.parse("10.245.0.0"))).isFalse();
+        assertThat(cluster.contains(Ipv4Address.parse("10.244.255.255"))).isTrue();
+        assertThat(cluster.contains(Ipv4Address.parse("10.245.0.0"))).isFalse();
     }
 
     @ParameterizedTest

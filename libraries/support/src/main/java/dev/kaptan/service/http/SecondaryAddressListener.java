@@ -1,6 +1,6 @@
 package dev.kaptan.service.http;
 
-import dev.kaptan.service.DeferredBind;
+import dev.kaptan.service.RetryingSocketBinder;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.eclipse.jetty.server.ServerConnector;
@@ -34,7 +34,7 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
 
     private final ServerConnector connector;
     private final String host;
-    private volatile @Nullable DeferredBind bind;
+    private volatile @Nullable RetryingSocketBinder bind;
 
     private SecondaryAddressListener(ServerConnector connector, String host) {
         this.connector = connector;
@@ -53,7 +53,7 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
     @Override
     protected void doStart() {
         bind =
-                DeferredBind.start(
+                RetryingSocketBinder.start(
                         new InetSocketAddress(host, connector.getLocalPort()), this::open);
     }
 

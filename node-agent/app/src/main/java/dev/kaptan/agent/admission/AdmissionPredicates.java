@@ -8,7 +8,7 @@ import dev.kaptan.client.placement.NodeSelectors;
 import dev.kaptan.client.placement.Tolerations;
 import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.resource.ResourceLists;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -91,16 +91,18 @@ final class AdmissionPredicates {
 
     private List<InsufficientResource> insufficientResources() {
         var capacity = ResourceLists.resources(node.getStatus().getAllocatable());
-        var wants = PodRequests.of(pod);
+        var podRequests = PodRequests.of(pod);
         var names = new ArrayList<>(List.of(PODS, "cpu", "memory", "ephemeral-storage"));
-        names.addAll(new TreeSet<>(wants.extended().keySet()));
+        names.addAll(new TreeSet<>(podRequests.extended().keySet()));
         var found = new ArrayList<InsufficientResource>();
         for (var name : names) {
-            long desired = name.equals(PODS) ? 1 : wants.get(name);
+            long desired = name.equals(PODS) ? 1 : podRequests.get(name);
             long used = others.stream().mapToLong(other -> other.amount(name)).sum();
             // Skips extended resources that the node lacks; upstream treats them as cluster-level
             // resources.
-            boolean foreign = Resources.isExtended(name) && !capacity.extended().containsKey(name);
+            boolean foreign =
+                    ComputeResourceAmounts.isExtended(name)
+                            && !capacity.extended().containsKey(name);
             if (desired > 0 && !foreign && desired > capacity.get(name) - used) {
                 found.add(new InsufficientResource(name, desired, used, capacity.get(name)));
             }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.admission;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
  *
  * @param allocated its allocated resources, which may differ from its requests during a resize
  */
-record AdmittedPod(Pod pod, Resources allocated) {
+record AdmittedPod(Pod pod, ComputeResourceAmounts allocated) {
 
     /** Every Pod uses one unit of the {@code pods} resource. */
     long amount(String resource) {

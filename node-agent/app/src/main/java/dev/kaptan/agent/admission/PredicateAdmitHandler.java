@@ -150,15 +150,15 @@ public final class PredicateAdmitHandler {
 
     /** Preempts Pods so that a critical Pod fits (upstream's CriticalPodAdmissionHandler). */
     private PodAdmitResult preemptFor(
-            Pod pod, List<AdmittedPod> others, List<PredicateFailure> obstacles) {
+            Pod pod, List<AdmittedPod> others, List<PredicateFailure> failures) {
         var shortages = new ArrayList<InsufficientResource>();
-        for (var predicateFailure : obstacles) {
+        for (var predicateFailure : failures) {
             if (!(predicateFailure instanceof InsufficientResource insufficientResource)) {
                 return new Rejected(predicateFailure.reason(), predicateFailure.message());
             }
             shortages.add(insufficientResource);
         }
-        var victims = PreemptionVictims.of(pod, others, shortages);
+        var victims = PreemptionVictimSelector.of(pod, others, shortages);
         if (victims == null) {
             return new Rejected("UnexpectedAdmissionError", preemptionFailureMessage(shortages));
         }

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.api;
 
 import dev.kaptan.agent.status.PodStatusGenerator;
-import dev.kaptan.agent.worker.PodApi;
+import dev.kaptan.agent.worker.PodApiWriter;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Updates Pod statuses and deletes terminated Pods. */
-public final class PodApiClient implements PodApi {
+public final class PodApiClient implements PodApiWriter {
     private static final int MAX_ATTEMPTS = 4;
 
     private final KubernetesClient client;

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.api;
 
-import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.ObjectReferences;
@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import org.jspecify.annotations.Nullable;
 
 /** Records Pod events; events about a container name it in {@code involvedObject.fieldPath}. */
-public final class PodEventRecorder implements PodEvents {
+public final class PodEventRecorder implements PodEventSink {
     private final EventRecorder recorder;
 
     public PodEventRecorder(EventRecorder recorder) {

@@ -1,17 +1,17 @@
 package dev.kaptan.agent.boot;
 
-import dev.kaptan.agent.api.ApiConfigSource;
+import dev.kaptan.agent.api.ApiConfigMapAndSecretSource;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.api.PodApiClient;
 import dev.kaptan.agent.api.PodEventRecorder;
-import dev.kaptan.agent.api.StaticPodApi;
+import dev.kaptan.agent.api.StaticPodAwareApiClient;
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.metrics.InstrumentedRuntime;
 import dev.kaptan.agent.boot.metrics.PlegMetrics;
 import dev.kaptan.agent.boot.metrics.TracedRuntime;
 import dev.kaptan.agent.boot.network.HostNetworkServices;
 import dev.kaptan.agent.boot.network.ServiceProxyConfiguration;
-import dev.kaptan.agent.boot.network.SharedHost;
+import dev.kaptan.agent.boot.network.SharedHostNetwork;
 import dev.kaptan.agent.boot.server.KubeletApiConfiguration;
 import dev.kaptan.agent.csi.CsiRegistrationHandler;
 import dev.kaptan.agent.device.DraPluginManager;
@@ -21,13 +21,13 @@ import dev.kaptan.agent.node.NodeInfoCollector;
 import dev.kaptan.agent.node.NodeSettings;
 import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.plugin.PluginWatcher;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
-import dev.kaptan.agent.simulated.SimulatedPod;
+import dev.kaptan.agent.simulated.SimulatedPodRewriter;
 import dev.kaptan.agent.staticpod.MirrorPodSyncer;
 import dev.kaptan.agent.staticpod.StaticPodSource;
 import dev.kaptan.agent.volume.VolumeManager;
-import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.ActuatorConfiguration;
@@ -63,9 +63,9 @@ import java.util.function.UnaryOperator;
 @Import({
     ActuatorConfiguration.class,
     ClientConfiguration.class,
-    WorkerConfiguration.class,
+    PodWorkerConfiguration.class,
     CsiConfiguration.class,
-    PluginConfiguration.class,
+    KubeletPluginConfiguration.class,
     EvictionConfiguration.class,
     KubeletApiConfiguration.class,
     ServiceProxyConfiguration.class
@@ -102,7 +102,7 @@ public class AgentConfiguration {
                 informers.of(
                         WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName())),
                 statics,
-                properties.simulated() ? SimulatedPod::of : UnaryOperator.identity());
+                properties.simulated() ? SimulatedPodRewriter::of : UnaryOperator.identity());
     }
 
     @Bean
@@ -115,8 +115,8 @@ public class AgentConfiguration {
     }
 
     @Bean
-    StaticPodApi podApi(KubernetesClient client, NodePodSource pods) {
-        return new StaticPodApi(client, new PodApiClient(client), pods);
+    StaticPodAwareApiClient podApi(KubernetesClient client, NodePodSource pods) {
+        return new StaticPodAwareApiClient(client, new PodApiClient(client), pods);
     }
 
     @Bean
@@ -128,7 +128,7 @@ public class AgentConfiguration {
     @Bean
     MirrorPodSyncer mirrorPods(
             StaticPodSource statics,
-            StaticPodApi api,
+            StaticPodAwareApiClient api,
             NodePodSource pods,
             InformerNodeSource node,
             PodWorkers workers,
@@ -138,12 +138,12 @@ public class AgentConfiguration {
     }
 
     @Bean
-    ConfigSource references(KubernetesClient client) {
-        return new ApiConfigSource(client);
+    ConfigMapAndSecretSource references(KubernetesClient client) {
+        return new ApiConfigMapAndSecretSource(client);
     }
 
     @Bean
-    PodEvents podEvents(EventRecorder recorder) {
+    PodEventSink podEvents(EventRecorder recorder) {
         return new PodEventRecorder(recorder);
     }
 
@@ -163,7 +163,7 @@ public class AgentConfiguration {
             EvictionManager pressure,
             NodeShutdownManager shutdown,
             ObjectProvider<HostNetworkServices> services,
-            ObjectProvider<SharedHost> host,
+            ObjectProvider<SharedHostNetwork> host,
             InstantSource clock) {
         var own = services.getIfAvailable();
         var shared = host.getIfAvailable();

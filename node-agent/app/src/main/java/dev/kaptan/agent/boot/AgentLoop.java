@@ -11,7 +11,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.Subscription;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -53,7 +53,7 @@ final class AgentLoop implements SmartLifecycle {
     private final Semaphore changed = new Semaphore(0);
     private volatile boolean running;
     private String lastFailure = "";
-    private @Nullable Subscription subscription;
+    private @Nullable RuntimeEventSubscription subscription;
 
     /**
      * @param others background loops that start after the initial Pod sync

@@ -13,9 +13,9 @@ import dev.kaptan.agent.csi.StorageApi;
 import dev.kaptan.agent.csi.VolumeAttachmentTracker;
 import dev.kaptan.agent.node.NodeInfoCollector;
 import dev.kaptan.agent.plugin.PluginSocketClient;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.volume.TokenCache;
+import dev.kaptan.agent.volume.ProjectedTokenCache;
 import dev.kaptan.client.event.EventRecorder;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -66,8 +66,8 @@ class CsiConfiguration {
             CsiDriversStore drivers,
             VolumeAttachmentTracker attachments,
             StorageApi api,
-            ConfigSource configSource,
-            TokenCache tokens,
+            ConfigMapAndSecretSource configSource,
+            ProjectedTokenCache tokens,
             AgentProperties properties,
             ObjectProvider<NodePodSource> pods) {
         return new CsiMounter(

@@ -12,13 +12,13 @@ import dev.kaptan.agent.eviction.PodUsageCollector;
 import dev.kaptan.agent.eviction.SignalObserver;
 import dev.kaptan.agent.eviction.StorageLimitEnforcer;
 import dev.kaptan.agent.image.ImageGarbageCollector;
-import dev.kaptan.agent.image.PulledImages;
+import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.volume.ImageVolumeStore;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.NodeEvictionState;
-import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.event.EventRecorder;
@@ -41,19 +41,19 @@ import java.time.InstantSource;
 class EvictionConfiguration {
 
     @Bean
-    PulledImages pulledImages(AgentProperties properties) {
-        return new PulledImages(properties.dataDir().resolve("pulled-images"));
+    PulledImageTracker pulledImages(AgentProperties properties) {
+        return new PulledImageTracker(properties.dataDir().resolve("pulled-images"));
     }
 
     @Bean
-    PendingEvictions evictions(ObjectProvider<PodWorkers> workers, PodEvents events) {
+    PendingEvictions evictions(ObjectProvider<PodWorkers> workers, PodEventSink events) {
         return new PendingEvictions(uid -> workers.getObject().wake(uid), events);
     }
 
     @Bean
     ImageGcManager imageGcManager(
             ContainerRuntime runtime,
-            PulledImages pulled,
+            PulledImageTracker pulled,
             ImageVolumeStore volumes,
             SignalObserver signalObserver,
             EvictionProperties properties,

@@ -31,8 +31,8 @@ record PeriodicTask(String name, Duration interval, Runnable task) implements Ru
     private void runOnce() {
         try {
             task.run();
-        } catch (ContainerRuntimeException away) {
-            LOG.debug("Failed to sync {}: {}", name, away.getMessage());
+        } catch (ContainerRuntimeException unavailable) {
+            LOG.debug("Failed to sync {}: {}", name, unavailable.getMessage());
         } catch (RuntimeException e) {
             LOG.warn("Failed to sync {}", name, e);
         }

@@ -14,13 +14,13 @@ import java.util.function.Supplier;
  * editing the container spec.
  */
 public final class CdiDeviceInjector {
-    private final CdiSpecs specs;
+    private final CdiSpecReader specs;
     private final Supplier<Set<RuntimeFeature>> engine;
 
     /**
      * @param engine supplies the engine's capabilities
      */
-    public CdiDeviceInjector(CdiSpecs specs, Supplier<Set<RuntimeFeature>> engine) {
+    public CdiDeviceInjector(CdiSpecReader specs, Supplier<Set<RuntimeFeature>> engine) {
         this.specs = specs;
         this.engine = engine;
     }

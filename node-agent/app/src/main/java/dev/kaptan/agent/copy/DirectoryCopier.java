@@ -59,7 +59,7 @@ final class DirectoryCopier {
      * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
     static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
-        try (var held = NativeFile.openPath(source)) {
+        try (var held = NativeFileDescriptor.openPath(source)) {
             if (held == null) {
                 throw new NoSuchFileException(source.toString());
             }
@@ -68,7 +68,7 @@ final class DirectoryCopier {
             var copy = new DirectoryCopier(abortCheck, users, stat.key().device());
             copy.copyDirectory(held, stat, target, target, 0);
         }
-        try (var done = NativeFile.read(target)) {
+        try (var done = NativeFileDescriptor.read(target)) {
             done.sync();
         }
     }
@@ -77,13 +77,14 @@ final class DirectoryCopier {
      * @param to the target, addressed through its open parent
      * @param fullPath the full path of the target
      */
-    private void copyDirectory(NativeFile from, FileStat stat, Path to, Path fullPath, int depth)
+    private void copyDirectory(
+            NativeFileDescriptor from, FileStat stat, Path to, Path fullPath, int depth)
             throws IOException {
         if (depth > MAX_DEPTH) {
             throw new IOException("directories are nested deeper than " + MAX_DEPTH);
         }
         Files.createDirectory(to, OWNER_ONLY);
-        try (var into = NativeFile.openPath(to)) {
+        try (var into = NativeFileDescriptor.openPath(to)) {
             if (into == null) {
                 throw new NoSuchFileException(fullPath.toString());
             }
@@ -106,7 +107,8 @@ final class DirectoryCopier {
         linked.put(key, fullPath);
     }
 
-    private void copyEntries(NativeFile from, NativeFile into, Path fullPath, int depth)
+    private void copyEntries(
+            NativeFileDescriptor from, NativeFileDescriptor into, Path fullPath, int depth)
             throws IOException {
         try (var entries = Files.newDirectoryStream(from.path())) {
             for (var entry : entries) {
@@ -154,7 +156,7 @@ final class DirectoryCopier {
         if (!stat.isDirectory() && !stat.isRegular()) {
             return true;
         }
-        try (var held = NativeFile.openPath(from)) {
+        try (var held = NativeFileDescriptor.openPath(from)) {
             if (held == null || !FileStat.of(held.path()).key().equals(stat.key())) {
                 return false;
             }
@@ -180,7 +182,8 @@ final class DirectoryCopier {
         return true;
     }
 
-    private void copyMetadata(NativeFile from, FileStat stat, Path to) throws IOException {
+    private void copyMetadata(NativeFileDescriptor from, FileStat stat, Path to)
+            throws IOException {
         xattrCopier.copy(from.path(), to);
         stat.copyOwnerTo(to);
         Files.setAttribute(to, "unix:mode", stat.mode());
@@ -188,9 +191,9 @@ final class DirectoryCopier {
                 .setTimes(stat.modified(), null, null);
     }
 
-    private void copyContent(NativeFile held, Path to) throws IOException {
-        try (var from = NativeFile.read(held.path());
-                var into = NativeFile.create(to)) {
+    private void copyContent(NativeFileDescriptor held, Path to) throws IOException {
+        try (var from = NativeFileDescriptor.read(held.path());
+                var into = NativeFileDescriptor.create(to)) {
             if (!into.cloneFrom(from)) {
                 copyChunks(from, into);
             }
@@ -198,7 +201,8 @@ final class DirectoryCopier {
     }
 
     /** Skips holes. Data appended during the copy is left out. */
-    private void copyChunks(NativeFile from, NativeFile into) throws IOException {
+    private void copyChunks(NativeFileDescriptor from, NativeFileDescriptor into)
+            throws IOException {
         try (var source = FileChannel.open(from.path(), StandardOpenOption.READ);
                 var target = FileChannel.open(into.path(), StandardOpenOption.WRITE)) {
             long size = source.size();

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.plugin.PluginDriverException;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.TokenSource;
 
 import io.fabric8.kubernetes.api.model.SecretReference;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  *
  * @param configSource the source of Secrets
  */
-record CsiCredentialSource(ConfigSource configSource, TokenSource tokens) {
+record CsiCredentialSource(ConfigMapAndSecretSource configSource, TokenSource tokens) {
     private static final String TOKENS = "csi.storage.k8s.io/serviceAccount.tokens";
     private static final long HOUR = 3600;
 
@@ -37,7 +37,7 @@ record CsiCredentialSource(ConfigSource configSource, TokenSource tokens) {
         }
         var secret = configSource.secret(reference.getNamespace(), reference.getName());
         if (secret == null) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "fetching %s %s/%s failed: secrets \"%s\" not found"
                             .formatted(
                                     what,

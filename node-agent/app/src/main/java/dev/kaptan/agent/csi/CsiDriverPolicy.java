@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
@@ -45,17 +45,17 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
     }
 
     /**
-     * @throws DriverException with upstream's message if the driver does not support the volume's
-     *     lifecycle mode
+     * @throws PluginDriverException with upstream's message if the driver does not support the
+     *     volume's lifecycle mode
      */
-    void requireMode(CsiVolume volume) throws DriverException {
+    void requireMode(CsiVolume volume) throws PluginDriverException {
         var mode = volume.inline() ? "Ephemeral" : "Persistent";
         var modes = spec == null ? null : spec.getVolumeLifecycleModes();
         if (modes == null || modes.isEmpty()) {
             modes = List.of("Persistent");
         }
         if (!modes.contains(mode)) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "volume mode \"%s\" not supported by driver %s (%s)"
                             .formatted(
                                     mode,

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +30,12 @@ public final class CsiDriversStore {
     }
 
     /**
-     * @throws DriverException with upstream's message if there is no such driver
+     * @throws PluginDriverException with upstream's message if there is no such driver
      */
-    RegisteredCsiDriver require(String name) throws DriverException {
+    RegisteredCsiDriver require(String name) throws PluginDriverException {
         var found = all.get(name);
         if (found == null) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "driver name " + name + " not found in the list of registered CSI drivers");
         }
         return found;

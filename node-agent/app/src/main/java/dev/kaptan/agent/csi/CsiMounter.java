@@ -1,8 +1,8 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.agent.plugin.KeyedMutex;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.plugin.PluginDriverException;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.TokenSource;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.client.volume.CsiVolumeNames;
@@ -29,7 +29,7 @@ public final class CsiMounter {
     private final CsiDriversStore drivers;
     private final VolumeAttachmentTracker attachments;
     private final StorageApi api;
-    private final CsiCredentialSource context;
+    private final CsiCredentialSource credentialSource;
     private final CsiNodeExpander expander;
     private final NodeIdentity node;
     private final Predicate<String> podDesired;
@@ -51,7 +51,7 @@ public final class CsiMounter {
             CsiDriversStore drivers,
             VolumeAttachmentTracker attachments,
             StorageApi api,
-            ConfigSource configSource,
+            ConfigMapAndSecretSource configSource,
             TokenSource tokens,
             NodeIdentity node,
             Predicate<String> podDesired) {
@@ -59,8 +59,8 @@ public final class CsiMounter {
         this.drivers = drivers;
         this.attachments = attachments;
         this.api = api;
-        this.context = new CsiCredentialSource(configSource, tokens);
-        this.expander = new CsiNodeExpander(kubelet, drivers, api, context, node.name());
+        this.credentialSource = new CsiCredentialSource(configSource, tokens);
+        this.expander = new CsiNodeExpander(kubelet, drivers, api, credentialSource, node.name());
         this.node = node;
         this.podDesired = podDesired;
         this.unmounter = new CsiUnmounter(kubelet, drivers, attachments, locks, node.boot());
@@ -96,12 +96,13 @@ public final class CsiMounter {
      * @param ownership null if the Pod has no {@code fsGroup}
      * @throws IOException with the error of the driver or the attacher
      */
-    public void publish(CsiVolume volume, @Nullable VolumeOwnership ownership) throws IOException {
-        var place = kubelet.published(volume.podUid(), volume.name());
-        var note = place.read();
-        boolean same = note != null && lockKey(volume).equals(note.uniqueName());
-        if (!same || !place.isDone(node.boot())) {
-            locks.withLock(lockKey(volume), () -> publish(volume, ownership, place));
+    public void publish(CsiVolume volume, @Nullable VolumeOwnershipChanger ownership)
+            throws IOException {
+        var volumeDirectory = kubelet.published(volume.podUid(), volume.name());
+        var volumeData = volumeDirectory.read();
+        boolean same = volumeData != null && lockKey(volume).equals(volumeData.uniqueName());
+        if (!same || !volumeDirectory.isDone(node.boot())) {
+            locks.withLock(lockKey(volume), () -> publish(volume, ownership, volumeDirectory));
         }
     }
 
@@ -110,34 +111,36 @@ public final class CsiMounter {
     }
 
     private void publish(
-            CsiVolume volume, @Nullable VolumeOwnership ownership, CsiVolumeDirectory place)
+            CsiVolume volume,
+            @Nullable VolumeOwnershipChanger ownership,
+            CsiVolumeDirectory volumeDirectory)
             throws IOException {
         var driver = drivers.require(volume.driver());
         var policy = CsiDriverPolicy.of(api.driver(volume.driver()));
         policy.requireMode(volume);
-        var note = CsiVolumeData.requested(volume, attachment(volume, policy), node.boot());
-        requireNoNameConflict(place, note);
-        place.write(note);
-        var requests = requests(driver, note, volume, ownership);
+        var volumeData = CsiVolumeData.requested(volume, attachment(volume, policy), node.boot());
+        requireNoNameConflict(volumeDirectory, volumeData);
+        volumeDirectory.write(volumeData);
+        var requests = requests(driver, volumeData, volume, ownership);
         if (requests.requiresStaging()) {
             stage(driver, requests);
         }
-        publish(driver, policy, requests, place);
+        publish(driver, policy, requests, volumeDirectory);
         if (ownership != null && !requests.driverSetsGroup() && policy.appliesFsGroup(volume)) {
-            ownership.apply(place.path());
+            ownership.apply(volumeDirectory.path());
         }
-        place.write(note.done(place.isMounted()));
+        volumeDirectory.write(volumeData.done(volumeDirectory.isMounted()));
     }
 
     /**
      * Fails if another volume uses the directory: a PersistentVolume and an inline volume may share
      * a name.
      */
-    private static void requireNoNameConflict(CsiVolumeDirectory place, CsiVolumeData podDesired)
-            throws IOException {
-        var before = place.read();
+    private static void requireNoNameConflict(
+            CsiVolumeDirectory volumeDirectory, CsiVolumeData podDesired) throws IOException {
+        var before = volumeDirectory.read();
         if (before != null && !before.sameVolumeAs(podDesired)) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "the Pod has another volume with the name " + podDesired.name());
         }
     }
@@ -150,14 +153,14 @@ public final class CsiMounter {
 
     private CsiRequestFactory requests(
             RegisteredCsiDriver driver,
-            CsiVolumeData note,
+            CsiVolumeData volumeData,
             CsiVolume volume,
-            @Nullable VolumeOwnership ownership)
+            @Nullable VolumeOwnershipChanger ownership)
             throws IOException {
         Map<String, String> attachment =
-                note.attachment().isEmpty()
+                volumeData.attachment().isEmpty()
                         ? Map.of()
-                        : attachments.await(note, () -> podDesired.test(volume.podUid()));
+                        : attachments.await(volumeData, () -> podDesired.test(volume.podUid()));
         return new CsiRequestFactory(
                 volume,
                 driver.capabilities(),
@@ -167,51 +170,57 @@ public final class CsiMounter {
 
     private void stage(RegisteredCsiDriver driver, CsiRequestFactory requests) throws IOException {
         var volume = requests.volume();
-        var place = kubelet.staged(volume.driver(), volume.handle());
-        if (place.isDone(node.boot())) {
+        var volumeDirectory = kubelet.staged(volume.driver(), volume.handle());
+        if (volumeDirectory.isDone(node.boot())) {
             return;
         }
-        var note = CsiVolumeData.requested(volume, "", node.boot());
-        place.write(note);
-        Files.createDirectories(place.path());
-        var secrets = context.secrets(volume.stageSecret(), "NodeStageSecretRef");
-        var request = requests.stage(kubelet.toDriverPath(place.path()), secrets);
+        var volumeData = CsiVolumeData.requested(volume, "", node.boot());
+        volumeDirectory.write(volumeData);
+        Files.createDirectories(volumeDirectory.path());
+        var secrets = credentialSource.secrets(volume.stageSecret(), "NodeStageSecretRef");
+        var request = requests.stage(kubelet.toDriverPath(volumeDirectory.path()), secrets);
         var done = driver.call(stub -> stub.nodeStageVolume(request));
-        place.write(note.done(place.isMounted()));
+        volumeDirectory.write(volumeData.done(volumeDirectory.isMounted()));
     }
 
     private void publish(
             RegisteredCsiDriver driver,
             CsiDriverPolicy policy,
             CsiRequestFactory requests,
-            CsiVolumeDirectory place)
+            CsiVolumeDirectory volumeDirectory)
             throws IOException {
         var volume = requests.volume();
-        var secrets = context.secrets(volume.publishSecret(), "NodePublishSecretRef");
+        var secrets = credentialSource.secrets(volume.publishSecret(), "NodePublishSecretRef");
         var reported = new HashMap<>(policy.podInfo(volume));
-        (policy.tokensAreSecrets() ? secrets : reported).putAll(context.tokens(volume, policy));
+        (policy.tokensAreSecrets() ? secrets : reported)
+                .putAll(credentialSource.tokens(volume, policy));
         var staged =
                 requests.requiresStaging()
                         ? kubelet.toDriverPath(
                                 kubelet.staged(volume.driver(), volume.handle()).path())
                         : "";
         var request =
-                requests.publish(staged, kubelet.toDriverPath(place.path()), reported, secrets);
+                requests.publish(
+                        staged, kubelet.toDriverPath(volumeDirectory.path()), reported, secrets);
         var done = driver.call(stub -> stub.nodePublishVolume(request));
     }
 
     /** Publishes the volume of a running Pod again if its driver sets {@code requiresRepublish}. */
     public void republish(CsiVolume volume) throws IOException {
-        var place = kubelet.published(volume.podUid(), volume.name());
+        var volumeDirectory = kubelet.published(volume.podUid(), volume.name());
         var policy = CsiDriverPolicy.of(api.driver(volume.driver()));
         if (policy.requiresRepublish()) {
             locks.withLock(
                     lockKey(volume),
                     () -> {
-                        var note = place.read();
+                        var volumeData = volumeDirectory.read();
                         var driver = drivers.require(volume.driver());
-                        if (note != null && note.done()) {
-                            publish(driver, policy, requests(driver, note, volume, null), place);
+                        if (volumeData != null && volumeData.done()) {
+                            publish(
+                                    driver,
+                                    policy,
+                                    requests(driver, volumeData, volume, null),
+                                    volumeDirectory);
                         }
                     });
         }
@@ -222,11 +231,12 @@ public final class CsiMounter {
      * reports none. Takes no lock, so a hanging driver cannot block the volume's release.
      */
     public @Nullable VolumeStats stats(Path path) throws IOException {
-        var place = CsiVolumeDirectory.of(path);
-        var note = place.read();
-        return note == null || !note.done()
+        var volumeDirectory = CsiVolumeDirectory.of(path);
+        var volumeData = volumeDirectory.read();
+        return volumeData == null || !volumeData.done()
                 ? null
-                : CsiVolumeStatsReader.of(drivers.require(note.driver()), kubelet, place, note);
+                : CsiVolumeStatsReader.of(
+                        drivers.require(volumeData.driver()), kubelet, volumeDirectory, volumeData);
     }
 
     /** Calls the driver to expand the file system of a PersistentVolume that has grown. */

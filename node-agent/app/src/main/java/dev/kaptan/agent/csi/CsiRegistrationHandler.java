@@ -1,7 +1,7 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.agent.plugin.PluginDescriptor;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.agent.plugin.PluginHandler;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.client.meta.FailureMessage;
@@ -114,9 +114,9 @@ public final class CsiRegistrationHandler implements PluginHandler {
         return new RegisteredCsiDriver(announced.name(), announced.endpoint(), node, sockets);
     }
 
-    private static void require(boolean met, String otherwise) throws DriverException {
+    private static void require(boolean met, String otherwise) throws PluginDriverException {
         if (!met) {
-            throw DriverException.of(otherwise);
+            throw PluginDriverException.of(otherwise);
         }
     }
 }

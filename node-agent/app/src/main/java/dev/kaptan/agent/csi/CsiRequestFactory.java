@@ -102,18 +102,18 @@ record CsiRequestFactory(
 
     /** Upstream uses the volume's first access mode. */
     private AccessMode.Mode mode() {
-        boolean tellsWritersApart = capabilities.contains(RPC.Type.SINGLE_NODE_MULTI_WRITER);
+        boolean supportsMultiWriter = capabilities.contains(RPC.Type.SINGLE_NODE_MULTI_WRITER);
         var mode =
                 volume.accessModes().isEmpty() ? "ReadWriteOnce" : volume.accessModes().getFirst();
         return switch (mode) {
             case "ReadOnlyMany" -> AccessMode.Mode.MULTI_NODE_READER_ONLY;
             case "ReadWriteMany" -> AccessMode.Mode.MULTI_NODE_MULTI_WRITER;
             case "ReadWriteOncePod" ->
-                    tellsWritersApart
+                    supportsMultiWriter
                             ? AccessMode.Mode.SINGLE_NODE_SINGLE_WRITER
                             : AccessMode.Mode.SINGLE_NODE_WRITER;
             default ->
-                    tellsWritersApart
+                    supportsMultiWriter
                             ? AccessMode.Mode.SINGLE_NODE_MULTI_WRITER
                             : AccessMode.Mode.SINGLE_NODE_WRITER;
         };

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.agent.plugin.KeyedMutex;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.csi.api.Csi.NodeUnpublishVolumeRequest;
 import dev.kaptan.csi.api.Csi.NodeUnstageVolumeRequest;
 import dev.kaptan.runtime.host.HostMounts;
@@ -33,9 +33,9 @@ record CsiUnmounter(
      */
     void release(String podUid) throws IOException {
         @Nullable IOException failure = null;
-        for (var place : kubelet.publishedOf(podUid)) {
+        for (var volumeDirectory : kubelet.publishedOf(podUid)) {
             try {
-                release(place);
+                release(volumeDirectory);
             } catch (IOException rejected) {
                 failure = failure == null ? rejected : failure;
             }
@@ -46,32 +46,33 @@ record CsiUnmounter(
         }
     }
 
-    private void release(CsiVolumeDirectory place) throws IOException {
-        var note = place.read();
-        if (note == null) {
-            HostMounts.unmountBelow(place.directory());
-            place.remove();
+    private void release(CsiVolumeDirectory volumeDirectory) throws IOException {
+        var volumeData = volumeDirectory.read();
+        if (volumeData == null) {
+            HostMounts.unmountBelow(volumeDirectory.directory());
+            volumeDirectory.remove();
         } else {
-            locks.withLock(note.uniqueName(), () -> release(place, note));
+            locks.withLock(volumeData.uniqueName(), () -> release(volumeDirectory, volumeData));
         }
-        kubelet.removeEmptyParents(place);
+        kubelet.removeEmptyParents(volumeDirectory);
     }
 
-    private void release(CsiVolumeDirectory place, CsiVolumeData note) throws IOException {
-        var driver = driver(note);
+    private void release(CsiVolumeDirectory volumeDirectory, CsiVolumeData volumeData)
+            throws IOException {
+        var driver = driver(volumeData);
         if (driver != null) {
             var request =
                     NodeUnpublishVolumeRequest.newBuilder()
-                            .setVolumeId(note.handle())
-                            .setTargetPath(kubelet.toDriverPath(place.path()))
+                            .setVolumeId(volumeData.handle())
+                            .setTargetPath(kubelet.toDriverPath(volumeDirectory.path()))
                             .build();
             callIgnoringNotFound(
-                    place, () -> driver.call(stub -> stub.nodeUnpublishVolume(request)));
+                    volumeDirectory, () -> driver.call(stub -> stub.nodeUnpublishVolume(request)));
         }
-        if (!note.inline() && !isUsedByAnother(place, note)) {
-            unstage(driver, note);
+        if (!volumeData.inline() && !isUsedByAnother(volumeDirectory, volumeData)) {
+            unstage(driver, volumeData);
         }
-        place.remove();
+        volumeDirectory.remove();
         attachments.markDirty();
     }
 
@@ -79,10 +80,10 @@ record CsiUnmounter(
      * Returns the volume's driver; null if it is not registered and a reboot has already unmounted
      * the volume.
      */
-    private @Nullable RegisteredCsiDriver driver(CsiVolumeData note) throws IOException {
-        return note.boot().equals(boot)
-                ? drivers.require(note.driver())
-                : drivers.find(note.driver());
+    private @Nullable RegisteredCsiDriver driver(CsiVolumeData volumeData) throws IOException {
+        return volumeData.boot().equals(boot)
+                ? drivers.require(volumeData.driver())
+                : drivers.find(volumeData.driver());
     }
 
     private interface DriverCall {
@@ -90,41 +91,43 @@ record CsiUnmounter(
     }
 
     /** Treats NOT_FOUND from the driver as success, unless the volume is still mounted. */
-    private static void callIgnoringNotFound(CsiVolumeDirectory place, DriverCall call)
+    private static void callIgnoringNotFound(CsiVolumeDirectory volumeDirectory, DriverCall call)
             throws IOException {
         try {
             var done = call.send();
-        } catch (DriverException rejected) {
-            if (!rejected.is(Status.Code.NOT_FOUND) || place.isMounted()) {
+        } catch (PluginDriverException rejected) {
+            if (!rejected.is(Status.Code.NOT_FOUND) || volumeDirectory.isMounted()) {
                 throw rejected;
             }
         }
     }
 
-    private boolean isUsedByAnother(CsiVolumeDirectory own, CsiVolumeData note) throws IOException {
-        for (var place : kubelet.published()) {
-            var other = place.equals(own) ? null : place.read();
-            if (other != null && other.sameVolumeAs(note)) {
+    private boolean isUsedByAnother(CsiVolumeDirectory own, CsiVolumeData volumeData)
+            throws IOException {
+        for (var volumeDirectory : kubelet.published()) {
+            var other = volumeDirectory.equals(own) ? null : volumeDirectory.read();
+            if (other != null && other.sameVolumeAs(volumeData)) {
                 return true;
             }
         }
         return false;
     }
 
-    private void unstage(@Nullable RegisteredCsiDriver driver, CsiVolumeData note)
+    private void unstage(@Nullable RegisteredCsiDriver driver, CsiVolumeData volumeData)
             throws IOException {
-        var place = kubelet.staged(note.driver(), note.handle());
-        if (place.read() == null) {
+        var volumeDirectory = kubelet.staged(volumeData.driver(), volumeData.handle());
+        if (volumeDirectory.read() == null) {
             return; // the driver does not stage volumes
         }
         if (driver != null) {
             var request =
                     NodeUnstageVolumeRequest.newBuilder()
-                            .setVolumeId(note.handle())
-                            .setStagingTargetPath(kubelet.toDriverPath(place.path()))
+                            .setVolumeId(volumeData.handle())
+                            .setStagingTargetPath(kubelet.toDriverPath(volumeDirectory.path()))
                             .build();
-            callIgnoringNotFound(place, () -> driver.call(stub -> stub.nodeUnstageVolume(request)));
+            callIgnoringNotFound(
+                    volumeDirectory, () -> driver.call(stub -> stub.nodeUnstageVolume(request)));
         }
-        place.remove();
+        volumeDirectory.remove();
     }
 }

@@ -48,19 +48,23 @@ record CsiVolumeDirectory(Path directory, String mountName) {
         }
     }
 
-    void write(CsiVolumeData note) throws IOException {
+    void write(CsiVolumeData volumeData) throws IOException {
         CheckpointFile.write(
-                directory.resolve(DATA_FILE), JsonMapper.shared().writeValueAsString(note.toMap()));
+                directory.resolve(DATA_FILE),
+                JsonMapper.shared().writeValueAsString(volumeData.toMap()));
     }
 
     /** Returns whether the driver has completed the request and it is still in effect. */
     boolean isDone(String boot) throws IOException {
-        var note = read();
-        return note != null && note.done() && note.boot().equals(boot) && !isUnmounted(note);
+        var volumeData = read();
+        return volumeData != null
+                && volumeData.done()
+                && volumeData.boot().equals(boot)
+                && !isUnmounted(volumeData);
     }
 
-    private boolean isUnmounted(CsiVolumeData note) throws IOException {
-        return note.mounted() && !isMounted();
+    private boolean isUnmounted(CsiVolumeData volumeData) throws IOException {
+        return volumeData.mounted() && !isMounted();
     }
 
     boolean isMounted() throws IOException {

@@ -20,8 +20,8 @@ final class CsiVolumeStatsReader {
     static @Nullable VolumeStats of(
             RegisteredCsiDriver driver,
             KubeletDirectory kubelet,
-            CsiVolumeDirectory place,
-            CsiVolumeData note)
+            CsiVolumeDirectory volumeDirectory,
+            CsiVolumeData volumeData)
             throws IOException {
         var capabilities = driver.capabilities();
         if (!capabilities.contains(RPC.Type.GET_VOLUME_STATS)) {
@@ -29,10 +29,10 @@ final class CsiVolumeStatsReader {
         }
         var request =
                 NodeGetVolumeStatsRequest.newBuilder()
-                        .setVolumeId(note.handle())
-                        .setVolumePath(kubelet.toDriverPath(place.path()));
+                        .setVolumeId(volumeData.handle())
+                        .setVolumePath(kubelet.toDriverPath(volumeDirectory.path()));
         if (capabilities.contains(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
-            var staged = kubelet.staged(note.driver(), note.handle()).path();
+            var staged = kubelet.staged(volumeData.driver(), volumeData.handle()).path();
             request.setStagingTargetPath(kubelet.toDriverPath(staged));
         }
         return stats(driver.call(stub -> stub.nodeGetVolumeStats(request.build())));

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.helpers.time.Backoff;
@@ -65,10 +65,10 @@ public final class VolumeAttachmentTracker {
                 return context;
             }
             if (!stillDesired.getAsBoolean()) {
-                throw DriverException.of("the Pod no longer needs the volume");
+                throw PluginDriverException.of("the Pod no longer needs the volume");
             }
             if (clock.instant().isAfter(end)) {
-                throw DriverException.of(
+                throw PluginDriverException.of(
                         "timed out waiting for its attachment to this node" + error(attachment));
             }
             sleep(POLL_BACKOFF.after(attempts));
@@ -151,9 +151,9 @@ public final class VolumeAttachmentTracker {
         }
     }
 
-    private static @Nullable CsiVolumeData readVolumeData(CsiVolumeDirectory place) {
+    private static @Nullable CsiVolumeData readVolumeData(CsiVolumeDirectory volumeDirectory) {
         try {
-            return place.read();
+            return volumeDirectory.read();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -42,8 +42,8 @@ final class ClaimInfoCache {
 
     private void read(Path file) {
         try {
-            var note = JsonMapper.shared().readValue(Files.readString(file), ClaimInfo.class);
-            all.put(note.key(), note);
+            var claimInfo = JsonMapper.shared().readValue(Files.readString(file), ClaimInfo.class);
+            all.put(claimInfo.key(), claimInfo);
         } catch (IOException | JacksonException damaged) {
             LOG.error(
                     "{} cannot be read: no driver will be asked to undo what it did for that"
@@ -58,20 +58,20 @@ final class ClaimInfoCache {
     }
 
     List<ClaimInfo> of(String pod) {
-        return all.values().stream().filter(note -> note.isUsedBy(pod)).toList();
+        return all.values().stream().filter(claimInfo -> claimInfo.isUsedBy(pod)).toList();
     }
 
-    void write(ClaimInfo note) throws IOException {
-        CheckpointFile.write(file(note), JsonMapper.shared().writeValueAsString(note));
-        all.put(note.key(), note);
+    void write(ClaimInfo claimInfo) throws IOException {
+        CheckpointFile.write(file(claimInfo), JsonMapper.shared().writeValueAsString(claimInfo));
+        all.put(claimInfo.key(), claimInfo);
     }
 
-    void remove(ClaimInfo note) throws IOException {
-        CheckpointFile.delete(file(note));
-        all.remove(note.key());
+    void remove(ClaimInfo claimInfo) throws IOException {
+        CheckpointFile.delete(file(claimInfo));
+        all.remove(claimInfo.key());
     }
 
-    private Path file(ClaimInfo note) {
-        return directory.resolve(note.uid() + FILE_SUFFIX);
+    private Path file(ClaimInfo claimInfo) {
+        return directory.resolve(claimInfo.uid() + FILE_SUFFIX);
     }
 }

@@ -2,8 +2,8 @@ package dev.kaptan.agent.device;
 
 import dev.kaptan.agent.cdi.CdiDeviceInjector;
 import dev.kaptan.agent.device.ClaimInfo.DriverState;
-import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.agent.plugin.KeyedMutex;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
@@ -25,7 +25,7 @@ import java.util.ArrayList;
 public final class DraManager {
     private final ClaimInfoCache claimInfos;
     private final DraPluginLookup drivers;
-    private final DeviceApi api;
+    private final DraApi api;
     private final CdiDeviceInjector cdi;
     private final String boot;
     private final KeyedMutex locks = new KeyedMutex();
@@ -37,7 +37,7 @@ public final class DraManager {
     public DraManager(
             Path directory,
             DraPluginLookup drivers,
-            DeviceApi api,
+            DraApi api,
             CdiDeviceInjector cdi,
             String boot) {
         this.claimInfos = new ClaimInfoCache(directory);
@@ -74,7 +74,7 @@ public final class DraManager {
     private ClaimInfo fetchAndValidate(Pod pod, PodClaimReference use) throws IOException {
         var claim = api.claim(pod.getMetadata().getNamespace(), use.claim());
         if (claim == null) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "fetch ResourceClaim %s: resourceclaims.resource.k8s.io \"%s\" not found"
                             .formatted(use.claim(), use.claim()));
         }
@@ -108,14 +108,14 @@ public final class DraManager {
      * force-deleted.
      */
     private static void requireSame(ClaimInfo fresh, @Nullable ClaimInfo before)
-            throws DriverException {
+            throws PluginDriverException {
         if (before != null && !before.uid().equals(fresh.uid())) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "old ResourceClaim with same name %s and different UID %s still exists (previous pod force-deleted?!)"
                             .formatted(fresh.name(), before.uid()));
         }
         if (before != null && !before.allocation().equals(fresh.allocation())) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "ResourceClaim %s was previously allocated other devices, which are still in use"
                             .formatted(fresh.name()));
         }
@@ -139,7 +139,7 @@ public final class DraManager {
                     names.addAll(note.devices(request));
                 }
             }
-        } catch (DriverException notCreated) {
+        } catch (PluginDriverException notCreated) {
             throw PodConfigException.of(String.valueOf(notCreated.getMessage()));
         }
         return cdi.add(spec, names);

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.device;
 
 import dev.kaptan.agent.device.ClaimInfo.PreparedDevice;
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 
 import java.util.List;
 
@@ -15,18 +15,18 @@ public abstract class DraPluginLookup {
                 DraPluginClient require(String name) {
                     return new DraPluginClient() {
                         @Override
-                        public List<PreparedDevice> prepare(ClaimInfo note) {
+                        public List<PreparedDevice> prepare(ClaimInfo claimInfo) {
                             return List.of();
                         }
 
                         @Override
-                        public void unprepare(ClaimInfo note) {}
+                        public void unprepare(ClaimInfo claimInfo) {}
                     };
                 }
             };
 
     /**
-     * @throws DriverException with upstream's message if there is no such driver
+     * @throws PluginDriverException with upstream's message if there is no such driver
      */
-    abstract DraPluginClient require(String name) throws DriverException;
+    abstract DraPluginClient require(String name) throws PluginDriverException;
 }

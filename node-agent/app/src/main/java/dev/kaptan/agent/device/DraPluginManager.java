@@ -1,7 +1,7 @@
 package dev.kaptan.agent.device;
 
-import dev.kaptan.agent.plugin.DriverException;
 import dev.kaptan.agent.plugin.PluginDescriptor;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.agent.plugin.PluginHandler;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 
@@ -45,7 +45,7 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
     }
 
     @Override
-    public PluginRegistration register(PluginDescriptor info) throws DriverException {
+    public PluginRegistration register(PluginDescriptor info) throws PluginDriverException {
         var driver =
                 new RegisteredDraPlugin(
                         info.name(), info.endpoint(), PACKAGE + service(info), sockets, timeout);
@@ -56,7 +56,7 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
         };
     }
 
-    private static String service(PluginDescriptor info) throws DriverException {
+    private static String service(PluginDescriptor info) throws PluginDriverException {
         var why =
                 info.versions().isEmpty()
                         ? "empty list of supported gRPC services (aka supported versions)"
@@ -66,7 +66,7 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
                 .filter(info.versions()::contains)
                 .findFirst()
                 .orElseThrow(() ->
-                        DriverException.of(
+                        PluginDriverException.of(
                                 "invalid supported gRPC versions of DRA driver plugin %s at endpoint %s: %s"
                                         .formatted(info.name(), info.endpoint(), why)));
     }
@@ -88,10 +88,11 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
     }
 
     @Override
-    DraPluginClient require(String name) throws DriverException {
+    DraPluginClient require(String name) throws PluginDriverException {
         return all.reversed().stream()
                 .filter(driver -> driver.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> DriverException.of("DRA driver " + name + " is not registered"));
+                .orElseThrow(() ->
+                        PluginDriverException.of("DRA driver " + name + " is not registered"));
     }
 }

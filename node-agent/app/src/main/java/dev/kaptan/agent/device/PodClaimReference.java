@@ -1,6 +1,6 @@
 package dev.kaptan.agent.device;
 
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -26,13 +26,13 @@ import java.util.Map;
 record PodClaimReference(@Nullable String name, String claim, boolean generated) {
 
     /**
-     * @throws DriverException with upstream's message if a claim has not been created yet
+     * @throws PluginDriverException with upstream's message if a claim has not been created yet
      */
-    static List<PodClaimReference> of(Pod pod) throws DriverException {
+    static List<PodClaimReference> of(Pod pod) throws PluginDriverException {
         var uses = new ArrayList<PodClaimReference>();
         for (var entry : PodResourceClaimEntry.of(pod)) {
             if (entry.claim() == null) {
-                throw DriverException.of(
+                throw PluginDriverException.of(
                         "pod \"%s/%s\": ResourceClaim not created yet"
                                 .formatted(
                                         pod.getMetadata().getNamespace(),

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.device;
 
 import dev.kaptan.agent.device.ClaimInfo.PreparedDevice;
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.dra.api.DRAPluginGrpc;
 import dev.kaptan.dra.api.DRAPluginGrpc.DRAPluginBlockingStub;
@@ -72,24 +72,24 @@ record RegisteredDraPlugin(
     private <T> T call(String method, Function<DRAPluginBlockingStub, T> call) throws IOException {
         try {
             return sockets.call(socket, timeout, this::stub, call);
-        } catch (DriverException rejected) {
-            throw DriverException.of(method + ": " + rejected.getMessage());
+        } catch (PluginDriverException rejected) {
+            throw PluginDriverException.of(method + ": " + rejected.getMessage());
         }
     }
 
     private DRAPluginBlockingStub stub(Channel channel) {
         return DRAPluginGrpc.newBlockingStub(
-                ClientInterceptors.intercept(channel, new ServiceNameInterceptor(service)));
+                ClientInterceptors.intercept(channel, new GrpcServiceNameRewriter(service)));
     }
 
     private static <T> T requireSuccess(
             String method, ClaimInfo info, @Nullable T result, Function<T, String> error)
-            throws DriverException {
+            throws PluginDriverException {
         if (result == null) {
-            throw DriverException.of(method + " skipped 1 ResourceClaims");
+            throw PluginDriverException.of(method + " skipped 1 ResourceClaims");
         }
         if (!error.apply(result).isEmpty()) {
-            throw DriverException.of(
+            throw PluginDriverException.of(
                     "%s failed for ResourceClaim %s: %s"
                             .formatted(method, info.name(), error.apply(result)));
         }

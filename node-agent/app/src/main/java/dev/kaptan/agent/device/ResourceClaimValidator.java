@@ -1,7 +1,7 @@
 package dev.kaptan.agent.device;
 
 import dev.kaptan.agent.device.ClaimInfo.DriverState;
-import dev.kaptan.agent.plugin.DriverException;
+import dev.kaptan.agent.plugin.PluginDriverException;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.meta.OwnerReferences;
 
@@ -21,7 +21,7 @@ final class ResourceClaimValidator {
 
     /** Validates the claim and returns what must be prepared for the Pod. */
     static ClaimInfo of(Pod pod, PodClaimReference use, ResourceClaim claim)
-            throws DriverException {
+            throws PluginDriverException {
         var meta = claim.getMetadata();
         var user = pod.getMetadata();
         require(
@@ -41,7 +41,8 @@ final class ResourceClaimValidator {
                 meta.getUid());
         var allocation = status == null ? null : status.getAllocation();
         if (allocation == null) {
-            throw DriverException.of("ResourceClaim %s: not allocated".formatted(meta.getName()));
+            throw PluginDriverException.of(
+                    "ResourceClaim %s: not allocated".formatted(meta.getName()));
         }
         List<DeviceRequestAllocationResult> results =
                 allocation.getDevices() == null ? List.of() : allocation.getDevices().getResults();
@@ -70,9 +71,9 @@ final class ResourceClaimValidator {
     }
 
     private static void require(boolean met, String otherwise, Object... arguments)
-            throws DriverException {
+            throws PluginDriverException {
         if (!met) {
-            throw DriverException.of(otherwise.formatted(arguments));
+            throw PluginDriverException.of(otherwise.formatted(arguments));
         }
     }
 }

@@ -26,11 +26,11 @@ public final class ResourceSliceWiper {
     /** Stands for every driver that has not registered since the agent started. */
     private static final String ALL = "";
 
-    private final DeviceApi api;
+    private final DraApi api;
     private final InstantSource clock;
     private final Map<String, Instant> due = new ConcurrentHashMap<>();
 
-    public ResourceSliceWiper(DeviceApi api, InstantSource clock) {
+    public ResourceSliceWiper(DraApi api, InstantSource clock) {
         this.api = api;
         this.clock = clock;
         scheduleWipe(ALL);

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.environment;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.DownwardApiFields;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
@@ -27,10 +27,11 @@ import java.util.Map;
  * sources take precedence.
  */
 public final class EnvironmentResolver {
-    private final ConfigSource configSource;
+    private final ConfigMapAndSecretSource configSource;
     private final ResourceFieldResolver resources;
 
-    public EnvironmentResolver(ConfigSource configSource, ResourceFieldResolver resources) {
+    public EnvironmentResolver(
+            ConfigMapAndSecretSource configSource, ResourceFieldResolver resources) {
         this.configSource = configSource;
         this.resources = resources;
     }

@@ -3,7 +3,7 @@ package dev.kaptan.agent.eviction;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.resource.PodRequests;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import java.util.function.ToLongFunction;
 
@@ -28,10 +28,10 @@ final class EvictionMessages {
         if (signal.isCount()) {
             return text.toString(); // these resources have no requests
         }
-        ToLongFunction<Resources> amount =
+        ToLongFunction<ComputeResourceAmounts> amount =
                 signal == EvictionSignal.MEMORY
-                        ? Resources::memoryBytes
-                        : Resources::ephemeralBytes;
+                        ? ComputeResourceAmounts::memoryBytes
+                        : ComputeResourceAmounts::ephemeralBytes;
         for (var container : PodContainer.all(candidate.pod())) {
             long request = amount.applyAsLong(PodRequests.ofContainer(container.spec()));
             long usage = candidate.usage().getOrDefault(container.name(), 0L);

@@ -2,7 +2,7 @@ package dev.kaptan.agent.eviction;
 
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.spec.PodAccessors;
-import dev.kaptan.agent.worker.PodEvents;
+import dev.kaptan.agent.worker.PodEventSink;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -19,13 +19,13 @@ public final class PendingEvictions {
     private static final Logger LOG = LoggerFactory.getLogger(PendingEvictions.class);
 
     private final Consumer<String> wake;
-    private final PodEvents events;
+    private final PodEventSink events;
     private final Map<String, PodEviction> byUid = new ConcurrentHashMap<>();
 
     /**
      * @param wake receives the UID of each Pod to evict
      */
-    public PendingEvictions(Consumer<String> wake, PodEvents events) {
+    public PendingEvictions(Consumer<String> wake, PodEventSink events) {
         this.wake = wake;
         this.events = events;
     }

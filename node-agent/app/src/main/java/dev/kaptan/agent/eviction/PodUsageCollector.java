@@ -3,7 +3,7 @@ package dev.kaptan.agent.eviction;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.resource.PodRequests;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -112,7 +112,7 @@ public final class PodUsageCollector {
         return new PodStorageUsage(usage, emptyDirs.apply(pod));
     }
 
-    private static Resources requests(Pod pod) {
+    private static ComputeResourceAmounts requests(Pod pod) {
         return PodRequests.of(pod);
     }
 

@@ -38,7 +38,7 @@ final class GrpcProber {
 
     private GrpcProber() {}
 
-    static HandlerResult run(GRPCAction action, String host, Duration timeout) {
+    static ProbeOrHookResult run(GRPCAction action, String host, Duration timeout) {
         var address = new InetSocketAddress(host, action.getPort());
         var channel =
                 NettyChannelBuilder.forAddress(address)
@@ -55,12 +55,12 @@ final class GrpcProber {
             var response =
                     ClientCalls.blockingUnaryCall(channel, CHECK, options, StringValue.of(service));
             return response.getValue() == SERVING
-                    ? HandlerResult.success("service healthy")
-                    : HandlerResult.failure(
+                    ? ProbeOrHookResult.success("service healthy")
+                    : ProbeOrHookResult.failure(
                             "service unhealthy (responded with \"%s\")"
                                     .formatted(name(response.getValue())));
         } catch (StatusRuntimeException failure) {
-            return HandlerResult.failure(
+            return ProbeOrHookResult.failure(
                     message(failure.getStatus(), channel, host + ":" + action.getPort(), timeout));
         } finally {
             channel.shutdownNow();

@@ -21,7 +21,7 @@ final class HttpProber {
 
     private HttpProber() {}
 
-    static HandlerResult run(HTTPGetAction get, HandlerTarget target, Duration timeout) {
+    static ProbeOrHookResult run(HTTPGetAction get, ProbeOrHookTarget target, Duration timeout) {
         var host = isEmpty(get.getHost()) ? target.address() : get.getHost();
         var path = isEmpty(get.getPath()) ? "/" : get.getPath();
         var url =
@@ -45,8 +45,8 @@ final class HttpProber {
         }
     }
 
-    private static HandlerResult failure(HttpUrl url, String message) {
-        return HandlerResult.failure("Get \"%s\": %s".formatted(url, message));
+    private static ProbeOrHookResult failure(HttpUrl url, String message) {
+        return ProbeOrHookResult.failure("Get \"%s\": %s".formatted(url, message));
     }
 
     /**
@@ -100,10 +100,10 @@ final class HttpProber {
         return name;
     }
 
-    private static HandlerResult toResult(int code, HttpUrl url) {
+    private static ProbeOrHookResult toResult(int code, HttpUrl url) {
         return code >= 200 && code < 400
-                ? HandlerResult.success("HTTP probe of %s: %d".formatted(url, code))
-                : HandlerResult.failure("HTTP probe failed with statuscode: " + code);
+                ? ProbeOrHookResult.success("HTTP probe of %s: %d".formatted(url, code))
+                : ProbeOrHookResult.failure("HTTP probe failed with statuscode: " + code);
     }
 
     private static boolean isEmpty(@Nullable String text) {

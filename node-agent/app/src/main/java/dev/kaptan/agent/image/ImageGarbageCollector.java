@@ -27,7 +27,7 @@ public final class ImageGarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ImageGarbageCollector.class);
 
     private final ContainerRuntime runtime;
-    private final PulledImages pulled;
+    private final PulledImageTracker pulled;
     private final Duration minimumAge;
     private final Supplier<Set<String>> volumes;
     private final InstantSource clock;
@@ -41,7 +41,7 @@ public final class ImageGarbageCollector {
      */
     public ImageGarbageCollector(
             ContainerRuntime runtime,
-            PulledImages pulled,
+            PulledImageTracker pulled,
             Duration minimumAge,
             Supplier<Set<String>> volumes,
             InstantSource clock) {

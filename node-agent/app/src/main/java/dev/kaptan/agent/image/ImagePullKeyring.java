@@ -1,6 +1,6 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.runtime.RegistryCredentials;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -35,9 +35,9 @@ final class ImagePullKeyring {
 
     private record KeyringMatch(RegistryPattern pattern, PullCredential credential) {}
 
-    private final ConfigSource configSource;
+    private final ConfigMapAndSecretSource configSource;
 
-    ImagePullKeyring(ConfigSource configSource) {
+    ImagePullKeyring(ConfigMapAndSecretSource configSource) {
         this.configSource = configSource;
     }
 

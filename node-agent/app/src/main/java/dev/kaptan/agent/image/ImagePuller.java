@@ -1,6 +1,6 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -23,14 +23,14 @@ public final class ImagePuller {
 
     private final ContainerRuntime runtime;
     private final ImagePullKeyring secrets;
-    private final PulledImages pulled;
+    private final PulledImageTracker pulled;
     private final ImagePullRecords records;
     private final InstantSource clock;
 
     public ImagePuller(
             ContainerRuntime runtime,
-            ConfigSource configSource,
-            PulledImages pulled,
+            ConfigMapAndSecretSource configSource,
+            PulledImageTracker pulled,
             ImagePullRecords records,
             InstantSource clock) {
         this.pulled = pulled;

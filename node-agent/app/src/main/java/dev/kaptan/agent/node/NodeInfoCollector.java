@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 
 /** Collects information about the node from the container runtime, the kernel and the disk. */
 public final class NodeInfoCollector {
-    private static final HugePages HUGE_PAGES = new HugePages(Path.of("/sys/kernel/mm/hugepages"));
+    private static final HugetlbCapacityReader HUGE_PAGES =
+            new HugetlbCapacityReader(Path.of("/sys/kernel/mm/hugepages"));
 
     private final ContainerRuntime runtime;
     private final Path dataDir;

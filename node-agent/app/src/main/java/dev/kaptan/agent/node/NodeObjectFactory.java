@@ -96,7 +96,7 @@ final class NodeObjectFactory {
                                 observed.hugePages().values().stream()
                                         .mapToLong(Long::longValue)
                                         .sum()))
-                .withConditions(NodeConditions.of(observed, before, now))
+                .withConditions(NodeConditionGenerator.of(observed, before, now))
                 .withNewDaemonEndpoints()
                 .withNewKubeletEndpoint(settings.kubeletPort())
                 .endDaemonEndpoints()

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -35,7 +35,7 @@ final class NodeStatusMerger {
         var all = new HashMap<>(own);
         old.getCapacity()
                 .forEach((name, amount) -> {
-                    if (Resources.isExtended(name)) {
+                    if (ComputeResourceAmounts.isExtended(name)) {
                         all.put(name, amount);
                     }
                 });

@@ -61,7 +61,7 @@ sealed interface ContainerDecision {
      */
     private static ContainerDecision forRestartAll(
             PodContainer spec, Container latest, PodSnapshot view) {
-        var inBackoff = RestartAllRounds.backoff(view);
+        var inBackoff = RestartAllContainersTracker.backoff(view);
         if (inBackoff != null) {
             return inBackoff;
         }

@@ -85,7 +85,7 @@ public final class PodActionPlanner {
 
     private static PodPlan inSandbox(
             PodSnapshot view, Sandbox sandbox, PodLifecycleState.Active runs) {
-        var outdated = RestartAllRounds.killEarlierRounds(view);
+        var outdated = RestartAllContainersTracker.killEarlierRounds(view);
         if (!outdated.isEmpty()) {
             return PodPlan.of(outdated);
         }
@@ -98,7 +98,7 @@ public final class PodActionPlanner {
         if (steps.stream().anyMatch(PodAction.StartContainer.class::isInstance)) {
             steps.addFirst(new PodAction.PrepareVolumes());
         }
-        steps.addAll(DeadContainerCleanup.of(view));
+        steps.addAll(DeadContainerSelector.of(view));
         steps.addAll(containers.resizes()); // last, because the kernel may reject them
         return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
     }

@@ -40,7 +40,7 @@ public record PodSnapshot(
 
     /** Returns the current round: the number of RestartAllContainers restarts so far. */
     int round() {
-        return RestartAllRounds.current(this);
+        return RestartAllContainersTracker.current(this);
     }
 
     /**
@@ -50,13 +50,13 @@ public record PodSnapshot(
     public boolean restartsWithAll(@Nullable Container latest) {
         return latest != null
                 && lifetime() instanceof PodLifecycleState.Active
-                && RestartAllRounds.isFromEarlierRound(this, latest);
+                && RestartAllContainersTracker.isFromEarlierRound(this, latest);
     }
 
     /** Returns whether all containers are now being stopped for a restart. */
     public boolean restartsAll() {
         return lifetime() instanceof PodLifecycleState.Active
-                && RestartAllRounds.isRoundPending(this);
+                && RestartAllContainersTracker.isRoundPending(this);
     }
 
     /**

@@ -62,13 +62,13 @@ final class PluginRegistrar {
         }
     }
 
-    private PluginHandler handler(String type) throws DriverException {
+    private PluginHandler handler(String type) throws PluginDriverException {
         for (var handler : handlers) {
             if (handler.type().equals(type)) {
                 return handler;
             }
         }
-        throw DriverException.of("no handler registered for plugin type: " + type);
+        throw PluginDriverException.of("no handler registered for plugin type: " + type);
     }
 
     private PluginDescriptor describe(RegistrationSocket registrationSocket, PluginInfo info) {

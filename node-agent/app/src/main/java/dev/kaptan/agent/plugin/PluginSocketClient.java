@@ -35,7 +35,7 @@ public final class PluginSocketClient implements AutoCloseable {
 
     /**
      * @param timeout the timeout for the response
-     * @throws DriverException with the error message if the call fails or times out
+     * @throws PluginDriverException with the error message if the call fails or times out
      */
     public <S extends AbstractStub<S>, T> T call(
             Path socket, Duration timeout, Function<Channel, S> service, Function<S, T> call)
@@ -47,7 +47,7 @@ public final class PluginSocketClient implements AutoCloseable {
                     service.apply(channel)
                             .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
-            throw DriverException.of(e.getStatus());
+            throw PluginDriverException.of(e.getStatus());
         } finally {
             channel.shutdownNow();
             remove(link);

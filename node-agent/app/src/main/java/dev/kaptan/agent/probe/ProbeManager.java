@@ -1,7 +1,7 @@
 package dev.kaptan.agent.probe;
 
-import dev.kaptan.agent.handler.HandlerRunner;
-import dev.kaptan.agent.handler.HandlerTarget;
+import dev.kaptan.agent.handler.ProbeOrHookRunner;
+import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ProbeResults;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
@@ -33,7 +33,7 @@ public final class ProbeManager {
 
     private record ProbeKey(String uid, String containerId, ProbeType kind) {}
 
-    private final HandlerRunner handlerRunner;
+    private final ProbeOrHookRunner handlerRunner;
     private final ProbeListener listener;
     private final ExecutorService threads;
     private final InstantSource clock;
@@ -41,7 +41,7 @@ public final class ProbeManager {
     private final Map<String, ProbeResults> health = new ConcurrentHashMap<>();
 
     public ProbeManager(
-            HandlerRunner handlerRunner,
+            ProbeOrHookRunner handlerRunner,
             ProbeListener listener,
             ExecutorService threads,
             InstantSource clock) {
@@ -64,12 +64,12 @@ public final class ProbeManager {
         for (var container : running) {
             var spec = PodContainer.named(pod, container.name());
             if (spec != null) {
-                syncWorkers(pod, new HandlerTarget(spec, container.id(), address), container);
+                syncWorkers(pod, new ProbeOrHookTarget(spec, container.id(), address), container);
             }
         }
     }
 
-    private void syncWorkers(Pod pod, HandlerTarget target, Container container) {
+    private void syncWorkers(Pod pod, ProbeOrHookTarget target, Container container) {
         for (var kind : ProbeType.values()) {
             if (kind.of(target.container()) != null) {
                 workers.computeIfAbsent(
@@ -79,7 +79,8 @@ public final class ProbeManager {
         }
     }
 
-    private ProbeWorker loop(Pod pod, HandlerTarget target, Container container, ProbeType kind) {
+    private ProbeWorker loop(
+            Pod pod, ProbeOrHookTarget target, Container container, ProbeType kind) {
         var probe = Objects.requireNonNull(kind.of(target.container()));
         var times = ProbeSchedule.of(probe);
         var startedAt = ((ContainerState.Running) container.state()).startedAt();
@@ -98,7 +99,7 @@ public final class ProbeManager {
                 Thread::sleep);
     }
 
-    private boolean isDue(HandlerTarget target, ProbeType kind) {
+    private boolean isDue(ProbeOrHookTarget target, ProbeType kind) {
         boolean hasStartup = target.container().spec().getStartupProbe() != null;
         boolean started = of(target.containerId()).startup() == ProbeResult.SUCCESS;
         return kind == ProbeType.STARTUP ? !started : !hasStartup || started;

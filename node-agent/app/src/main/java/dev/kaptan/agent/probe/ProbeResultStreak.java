@@ -16,7 +16,7 @@ record ProbeResultStreak(ProbeResult result, boolean last, int streakLength) {
     ProbeResultStreak plus(boolean success, int successThreshold, int failureThreshold) {
         int length = streakLength > 0 && last == success ? streakLength + 1 : 1;
         boolean reached = length >= (success ? successThreshold : failureThreshold);
-        var turned = success ? ProbeResult.SUCCESS : ProbeResult.FAILURE;
-        return new ProbeResultStreak(reached ? turned : result, success, length);
+        var newResult = success ? ProbeResult.SUCCESS : ProbeResult.FAILURE;
+        return new ProbeResultStreak(reached ? newResult : result, success, length);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.probe;
 
-import dev.kaptan.agent.handler.HandlerResult;
+import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class ProbeWorker implements Runnable {
     }
 
     private final ProbeSchedule times;
-    private final Supplier<HandlerResult> probe;
+    private final Supplier<ProbeOrHookResult> probe;
     private final Supplier<Boolean> enabled;
     private final Consumer<ProbeResult> onResult;
     private final Consumer<String> onFailure;
@@ -34,7 +34,7 @@ final class ProbeWorker implements Runnable {
      */
     ProbeWorker(
             ProbeSchedule times,
-            Supplier<HandlerResult> probe,
+            Supplier<ProbeOrHookResult> probe,
             Supplier<Boolean> enabled,
             Consumer<ProbeResult> onResult,
             Consumer<String> onFailure,

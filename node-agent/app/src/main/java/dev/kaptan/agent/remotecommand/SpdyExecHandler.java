@@ -45,7 +45,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         @Nullable StreamSession start(ExecChannels channels) throws IOException;
     }
 
-    private final SpdyProtocol protocol;
+    private final SpdyExecProtocol protocol;
     private final SessionStarter starter;
     private final SpdySession frames;
     private final ExecutorService threads;
@@ -65,7 +65,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
      * @param ended runs once everything has been sent to the client; must not block
      */
     public SpdyExecHandler(
-            SpdyProtocol protocol,
+            SpdyExecProtocol protocol,
             StreamOptions options,
             SessionStarter starter,
             SpdySession frames,

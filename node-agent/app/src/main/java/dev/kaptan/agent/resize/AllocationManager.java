@@ -6,7 +6,7 @@ import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.client.resource.PodRequests;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,10 +26,10 @@ import java.util.function.Supplier;
  * so two Pods never get the same capacity.
  */
 public final class AllocationManager {
-    private final AllocationCheckpoints files;
+    private final AllocationCheckpoints checkpoints;
     private final Supplier<? extends Collection<Pod>> pods;
     private final Function<String, ObservedPod> observed;
-    private final Supplier<Resources> allocatable;
+    private final Supplier<ComputeResourceAmounts> allocatable;
     private final Map<String, PodAllocation> known = new ConcurrentHashMap<>();
     private final ReentrantLock decisionLock = new ReentrantLock();
 
@@ -39,11 +39,11 @@ public final class AllocationManager {
      * @param allocatable the node's allocatable resources
      */
     public AllocationManager(
-            AllocationCheckpoints files,
+            AllocationCheckpoints checkpoints,
             Supplier<? extends Collection<Pod>> pods,
             Function<String, ObservedPod> observed,
-            Supplier<Resources> allocatable) {
-        this.files = files;
+            Supplier<ComputeResourceAmounts> allocatable) {
+        this.checkpoints = checkpoints;
         this.pods = pods;
         this.observed = observed;
         this.allocatable = allocatable;
@@ -78,23 +78,23 @@ public final class AllocationManager {
 
     private ResizeResult decide(Pod pod, Pod before, ObservedPod observed) {
         var admission =
-                ResizeAdmission.of(
+                ResizeAdmissionResult.of(
                         PodRequests.of(pod),
                         PodRequests.of(before),
                         usedByOthers(pod),
                         allocatable.get());
         return switch (admission) {
-            case ResizeAdmission.Accepted() -> {
+            case ResizeAdmissionResult.Accepted() -> {
                 recordAllocation(pod, observed);
                 yield new ResizeResult(pod, true, null, null);
             }
-            case ResizeAdmission.Rejected(var reason, var message) ->
+            case ResizeAdmissionResult.Rejected(var reason, var message) ->
                     new ResizeResult(before, false, reason, message);
         };
     }
 
     /** Returns the resources currently allocated to a Pod. */
-    public Resources allocatedResources(Pod pod) {
+    public ComputeResourceAmounts allocatedResources(Pod pod) {
         return PodRequests.of(withAllocatedResources(pod, observed.apply(PodAccessors.uid(pod))));
     }
 
@@ -146,13 +146,13 @@ public final class AllocationManager {
         store(uid, new PodAllocation(allocated, applied));
     }
 
-    private Resources usedByOthers(Pod pod) {
+    private ComputeResourceAmounts usedByOthers(Pod pod) {
         var uid = PodAccessors.uid(pod);
         return pods.get().stream()
                 .filter(other ->
                         !PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other))
                 .map(this::allocatedResources)
-                .reduce(Resources.NONE, Resources::plus);
+                .reduce(ComputeResourceAmounts.NONE, ComputeResourceAmounts::plus);
     }
 
     /**
@@ -171,11 +171,11 @@ public final class AllocationManager {
     }
 
     private PodAllocation allocation(String uid) {
-        return known.computeIfAbsent(uid, files::read);
+        return known.computeIfAbsent(uid, checkpoints::read);
     }
 
     private void store(String uid, PodAllocation allocation) {
-        files.write(uid, allocation);
+        checkpoints.write(uid, allocation);
         known.put(uid, allocation);
     }
 

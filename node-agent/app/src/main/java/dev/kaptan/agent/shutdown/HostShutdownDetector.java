@@ -45,7 +45,7 @@ public interface HostShutdownDetector {
             }
         } catch (IOException noSystemd) {
             return false;
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
         }

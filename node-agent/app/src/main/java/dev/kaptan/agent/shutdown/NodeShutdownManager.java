@@ -90,7 +90,7 @@ public final class NodeShutdownManager {
                 terminate(group);
             }
             await(active, STATUS_FLUSH_TIMEOUT, this::isReported);
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Simulates containers according to the commands of a {@link SimulatedPod}. */
+/** Simulates containers according to the commands of a {@link SimulatedPodRewriter}. */
 public final class SimulatedContainerScript implements ContainerScript {
 
     private static final String LOG =

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** The static Pods whose manifests are in a directory on the node. */
 public final class StaticPodSource {
 
-    private final ManifestDirectory manifests;
+    private final StaticPodManifestReader manifests;
     private final Predicate<String> hasRuntimeState;
 
     /** The UID of the newest version of each Pod, by namespace and name. */
@@ -30,7 +30,7 @@ public final class StaticPodSource {
      * @param hasRuntimeState whether the Pod with a given UID still has anything on the node
      */
     public StaticPodSource(Path directory, String node, Predicate<String> hasRuntimeState) {
-        this.manifests = new ManifestDirectory(directory, node);
+        this.manifests = new StaticPodManifestReader(directory, node);
         this.hasRuntimeState = hasRuntimeState;
     }
 

@@ -45,7 +45,7 @@ final class ContainerStateGenerator {
         if (latest != null && latest.state() instanceof Running(var startedAt)) {
             return new ContainerStateBuilder()
                     .withNewRunning()
-                    .withStartedAt(StatusTimestamps.seconds(startedAt))
+                    .withStartedAt(StatusTimestampFormatter.seconds(startedAt))
                     .endRunning()
                     .build();
         }
@@ -84,8 +84,8 @@ final class ContainerStateGenerator {
                 .withSignal(exit.signal())
                 .withReason(reason(exit))
                 .withMessage(message(container, exit))
-                .withStartedAt(StatusTimestamps.seconds(exit.startedAt()))
-                .withFinishedAt(StatusTimestamps.seconds(exit.finishedAt()))
+                .withStartedAt(StatusTimestampFormatter.seconds(exit.startedAt()))
+                .withFinishedAt(StatusTimestampFormatter.seconds(exit.finishedAt()))
                 .endTerminated()
                 .build();
     }
@@ -94,7 +94,7 @@ final class ContainerStateGenerator {
         return switch (exit.cause()) {
             case OUT_OF_MEMORY -> "OOMKilled";
             case START_FAILED -> "StartError";
-            case ENDED -> exit.exitCode() == 0 ? "Completed" : "Error";
+            case EXITED -> exit.exitCode() == 0 ? "Completed" : "Error";
         };
     }
 

@@ -52,7 +52,7 @@ final class ContainerStatusGenerator {
             status.withImageID(latest.imageId())
                     .withContainerID(ContainerStateGenerator.id(latest))
                     .withRestartCount(latest.attempt())
-                    .withVolumeMounts(VolumeMountStatuses.of(container, latest));
+                    .withVolumeMounts(VolumeMountStatusGenerator.of(container, latest));
         }
         if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
             addResources(status, container, latest);

@@ -102,9 +102,9 @@ final class PodConditionGenerator {
                     "container exited with restart policy rule");
         }
         var ended =
-                phase.equals(PodPhase.SUCCEEDED)
+                phase.equals(PodPhaseCalculator.SUCCEEDED)
                         ? "PodCompleted"
-                        : phase.equals(PodPhase.FAILED) ? "PodFailed" : null;
+                        : phase.equals(PodPhaseCalculator.FAILED) ? "PodFailed" : null;
         return condition(RESTARTING, "False", ended, null);
     }
 
@@ -132,7 +132,7 @@ final class PodConditionGenerator {
                 incomplete.add(status.getName());
             }
         }
-        if (phase.equals(PodPhase.SUCCEEDED)) {
+        if (phase.equals(PodPhaseCalculator.SUCCEEDED)) {
             return condition("Initialized", "True", "PodCompleted", null);
         }
         return incomplete.isEmpty()
@@ -144,10 +144,10 @@ final class PodConditionGenerator {
     }
 
     private PodCondition containersReady(List<ContainerStatus> inits, List<ContainerStatus> mains) {
-        if (phase.equals(PodPhase.SUCCEEDED)) {
+        if (phase.equals(PodPhaseCalculator.SUCCEEDED)) {
             return condition("ContainersReady", "False", "PodCompleted", null);
         }
-        if (phase.equals(PodPhase.FAILED)) {
+        if (phase.equals(PodPhaseCalculator.FAILED)) {
             return condition("ContainersReady", "False", "PodFailed", null);
         }
         var unready =
@@ -226,7 +226,9 @@ final class PodConditionGenerator {
                 .withMessage(message)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withLastTransitionTime(
-                        since == null ? StatusTimestamps.seconds(input.view().now()) : since)
+                        since == null
+                                ? StatusTimestampFormatter.seconds(input.view().now())
+                                : since)
                 .build();
     }
 

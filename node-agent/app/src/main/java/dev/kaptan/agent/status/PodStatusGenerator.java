@@ -29,14 +29,16 @@ public final class PodStatusGenerator {
         var statuses = new ContainerStatusGenerator(input);
         var inits = statuses.of(PodContainer.initContainers(pod));
         var mains = statuses.of(PodContainer.mainContainers(pod));
-        var phase = PodPhase.of(input, inits, mains);
+        var phase = PodPhaseCalculator.of(input, inits, mains);
         var status =
                 new PodStatusBuilder()
                         .withPhase(phase)
                         .withConditions(new PodConditionGenerator(input, phase).of(inits, mains))
                         .withHostIP(input.hostIp())
                         .withHostIPs(new HostIP(input.hostIp()))
-                        .withStartTime(StatusTimestamps.seconds(start == null ? view.now() : start))
+                        .withStartTime(
+                                StatusTimestampFormatter.seconds(
+                                        start == null ? view.now() : start))
                         .withInitContainerStatuses(inits)
                         .withContainerStatuses(mains)
                         .withEphemeralContainerStatuses(
@@ -61,7 +63,7 @@ public final class PodStatusGenerator {
 
     /** Returns whether no container of the Pod will ever run again. */
     public static boolean isTerminal(PodStatus status) {
-        return status.getPhase() != null && PodPhase.isTerminal(status.getPhase());
+        return status.getPhase() != null && PodPhaseCalculator.isTerminal(status.getPhase());
     }
 
     private static void addIp(PodStatusBuilder status, @Nullable String ip) {
@@ -86,11 +88,11 @@ public final class PodStatusGenerator {
     private static void addReason(PodStatusBuilder status, PodStatusInput input, String phase) {
         var old = input.view().pod().getStatus();
         if (input.view().lifetime() instanceof PodLifecycleState.DeadlineExceeded
-                && PodPhase.isTerminal(phase)) {
+                && PodPhaseCalculator.isTerminal(phase)) {
             status.withReason("DeadlineExceeded")
                     .withMessage("Pod was active on the node longer than the specified deadline");
         } else if (input.view().lifetime() instanceof PodLifecycleState.Evicted(var why)
-                && PodPhase.isTerminal(phase)) {
+                && PodPhaseCalculator.isTerminal(phase)) {
             status.withReason(why.reason()).withMessage(why.message());
         } else if (old != null && isTerminal(old)) {
             status.withReason(old.getReason()).withMessage(old.getMessage());
@@ -100,7 +102,7 @@ public final class PodStatusGenerator {
     /** Returns the kubelet's status for a Pod that failed admission. */
     public static PodStatus rejected(Pod pod, String reason, String why) {
         return new PodStatusBuilder()
-                .withPhase(PodPhase.FAILED)
+                .withPhase(PodPhaseCalculator.FAILED)
                 .withReason(reason)
                 .withMessage("Pod was rejected: " + why)
                 .withQosClass(PodQos.of(pod).apiName())

@@ -35,7 +35,7 @@ final class AtomicWriter {
      *
      * @param group the group that may read the files, or null
      */
-    boolean write(List<VolumeFile> files, @Nullable FsGroup group) throws IOException {
+    boolean write(List<VolumeFile> files, @Nullable FsGroupPermissions group) throws IOException {
         VolumeFile.addChecked(0, files);
         Files.createDirectories(root);
         var data = root.resolve(DATA);

@@ -30,7 +30,8 @@ abstract class AtomicWriterVolumePlugin implements VolumePlugin {
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var files = files(setup);
-        new AtomicWriter(path(setup.pod(), setup.volume())).write(files, FsGroup.of(setup.pod()));
+        new AtomicWriter(path(setup.pod(), setup.volume()))
+                .write(files, FsGroupPermissions.of(setup.pod()));
     }
 
     @Override

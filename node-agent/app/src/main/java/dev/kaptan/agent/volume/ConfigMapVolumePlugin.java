@@ -26,7 +26,7 @@ final class ConfigMapVolumePlugin extends AtomicWriterVolumePlugin {
         var source = setup.volume().getConfigMap();
         return setup.sources()
                 .configMap(
-                        new ConfigFileSources.KeySelection(
+                        new ConfigMapAndSecretProjector.KeySelection(
                                 source.getName(),
                                 source.getItems(),
                                 source.getOptional(),
@@ -34,7 +34,7 @@ final class ConfigMapVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     @Override
-    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+    public List<String> sourceVersions(ConfigMapAndSecretProjector sources, Volume volume) {
         return List.of(sources.configMapVersion(volume.getConfigMap().getName()));
     }
 }

@@ -29,13 +29,13 @@ public final class ContainerMountResolver {
 
     private final VolumeManager volumes;
     private final PodDirectories directories;
-    private final ManagedPodFiles files;
+    private final KubeletManagedFileWriter files;
     private final RecursiveReadOnlyResolver recursion;
 
     public ContainerMountResolver(
             VolumeManager volumes,
             PodDirectories directories,
-            ManagedPodFiles files,
+            KubeletManagedFileWriter files,
             RecursiveReadOnlyResolver recursion) {
         this.recursion = recursion;
         this.volumes = volumes;

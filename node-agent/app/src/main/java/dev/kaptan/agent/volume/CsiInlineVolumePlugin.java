@@ -34,7 +34,8 @@ final class CsiInlineVolumePlugin implements VolumePlugin {
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         volumes.publish(
-                CsiVolume.inline(setup.pod(), setup.volume()), FsGroupOwnership.of(setup.pod()));
+                CsiVolume.inline(setup.pod(), setup.volume()),
+                FsGroupOwnershipChanger.of(setup.pod()));
     }
 
     @Override

@@ -30,7 +30,8 @@ record CsiPersistentVolumePlugin(CsiMounter volumes) implements PersistentVolume
     @Override
     public Path prepare(BoundClaim claimed) throws IOException {
         var volume = volume(claimed);
-        volumes.publish(volume, claimed.isBlock() ? null : FsGroupOwnership.of(claimed.pod()));
+        volumes.publish(
+                volume, claimed.isBlock() ? null : FsGroupOwnershipChanger.of(claimed.pod()));
         volumes.expand(volume, claimed.volume(), claimed.claim());
         return volumes.path(claimed.pod().getMetadata().getUid(), volume.name());
     }

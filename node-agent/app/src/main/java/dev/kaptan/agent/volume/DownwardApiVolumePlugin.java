@@ -6,9 +6,9 @@ import java.util.List;
 
 /** The {@code downwardAPI} volume plugin: one file for each selected Pod field. */
 final class DownwardApiVolumePlugin extends AtomicWriterVolumePlugin {
-    private final DownwardApiFiles fields;
+    private final DownwardApiProjector fields;
 
-    DownwardApiVolumePlugin(PodDirectories directories, DownwardApiFiles fields) {
+    DownwardApiVolumePlugin(PodDirectories directories, DownwardApiProjector fields) {
         super(directories);
         this.fields = fields;
     }

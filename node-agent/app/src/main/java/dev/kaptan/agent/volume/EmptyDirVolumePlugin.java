@@ -53,7 +53,7 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         Files.createDirectories(path);
         boolean onDisk = isOnDisk(setup, path);
         AtomicWriter.setMode(path, MODE);
-        var group = FsGroup.of(setup.pod());
+        var group = FsGroupPermissions.of(setup.pod());
         if (group != null) {
             group.grantWrite(path);
         }
@@ -63,15 +63,15 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
 
     private static boolean isOnDisk(VolumeSetupContext setup, Path path) throws IOException {
         var medium = Objects.requireNonNullElse(setup.volume().getEmptyDir().getMedium(), "");
-        if (medium.startsWith(HugePageMount.MEDIUM)) {
-            HugePageMount.mount(setup.pod(), medium, limit(setup.volume()), path);
+        if (medium.startsWith(HugetlbfsMounter.MEDIUM)) {
+            HugetlbfsMounter.mount(setup.pod(), medium, limit(setup.volume()), path);
             return false;
         }
         return !medium.equals("Memory") || !mountTmpfs(setup, path);
     }
 
     private static boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
-        var failure = Tmpfs.mount(path, limit(setup.volume()));
+        var failure = TmpfsMounter.mount(path, limit(setup.volume()));
         if (failure != null) {
             setup.warnings()
                     .add(

@@ -36,7 +36,7 @@ final class LocalPersistentVolumePlugin implements PersistentVolumePlugin {
             }
             return path;
         }
-        var group = FsGroupOwnership.of(claimed.pod());
+        var group = FsGroupOwnershipChanger.of(claimed.pod());
         if (group != null) {
             group.apply(path);
         }

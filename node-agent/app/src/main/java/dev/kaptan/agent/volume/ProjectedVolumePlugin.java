@@ -19,10 +19,11 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
     private static final int TOKEN_MODE = 0600;
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
 
-    private final DownwardApiFiles fields;
-    private final TokenCache tokens;
+    private final DownwardApiProjector fields;
+    private final ProjectedTokenCache tokens;
 
-    ProjectedVolumePlugin(PodDirectories directories, DownwardApiFiles fields, TokenCache tokens) {
+    ProjectedVolumePlugin(
+            PodDirectories directories, DownwardApiProjector fields, ProjectedTokenCache tokens) {
         super(directories);
         this.fields = fields;
         this.tokens = tokens;
@@ -60,14 +61,14 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
             var map = source.getConfigMap();
             return setup.sources()
                     .configMap(
-                            new ConfigFileSources.KeySelection(
+                            new ConfigMapAndSecretProjector.KeySelection(
                                     map.getName(), map.getItems(), map.getOptional(), mode));
         }
         if (source.getSecret() != null) {
             var secret = source.getSecret();
             return setup.sources()
                     .secret(
-                            new ConfigFileSources.KeySelection(
+                            new ConfigMapAndSecretProjector.KeySelection(
                                     secret.getName(),
                                     secret.getItems(),
                                     secret.getOptional(),
@@ -88,17 +89,17 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
             VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {
         long seconds =
                 Objects.requireNonNullElse(source.getExpirationSeconds(), DEFAULT_TOKEN_SECONDS);
-        var owner = PodUser.of(setup.pod());
+        var owner = PodRunAsUser.of(setup.pod());
         var token = tokens.request(setup.pod(), source.getAudience(), seconds).value();
         return new VolumeFile(
                 source.getPath(),
                 token.getBytes(StandardCharsets.UTF_8),
-                owner == null && FsGroup.of(setup.pod()) == null ? mode : TOKEN_MODE,
+                owner == null && FsGroupPermissions.of(setup.pod()) == null ? mode : TOKEN_MODE,
                 owner);
     }
 
     @Override
-    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+    public List<String> sourceVersions(ConfigMapAndSecretProjector sources, Volume volume) {
         var versions = new ArrayList<String>();
         for (var source : volume.getProjected().getSources()) {
             if (source.getConfigMap() != null) {

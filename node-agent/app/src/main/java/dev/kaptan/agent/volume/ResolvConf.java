@@ -25,7 +25,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
      * @param cluster the cluster DNS; without servers, {@code ClusterFirst} falls back to the
      *     node's
      */
-    static ResolvConf of(Pod pod, String hostFile, ClusterDns cluster) {
+    static ResolvConf of(Pod pod, String hostFile, ClusterDnsSettings cluster) {
         var base = base(pod, hostFile, cluster);
         var config = pod.getSpec().getDnsConfig();
         return config == null
@@ -36,7 +36,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
                         options(base.options, config.getOptions()));
     }
 
-    private static ResolvConf base(Pod pod, String hostFile, ClusterDns cluster) {
+    private static ResolvConf base(Pod pod, String hostFile, ClusterDnsSettings cluster) {
         var policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
         boolean ofNode =
                 policy.equals("Default")

@@ -26,8 +26,9 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
     public void prepare(VolumeSetupContext setup) throws IOException {
         var path = path(setup.pod(), setup.volume());
         var files = files(setup);
-        Tmpfs.mount(path, null); // if the mount fails, the directory's permissions must suffice
-        new AtomicWriter(path).write(files, FsGroup.of(setup.pod()));
+        TmpfsMounter.mount(
+                path, null); // if the mount fails, the directory's permissions must suffice
+        new AtomicWriter(path).write(files, FsGroupPermissions.of(setup.pod()));
     }
 
     @Override
@@ -35,7 +36,7 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
         var source = setup.volume().getSecret();
         return setup.sources()
                 .secret(
-                        new ConfigFileSources.KeySelection(
+                        new ConfigMapAndSecretProjector.KeySelection(
                                 source.getSecretName(),
                                 source.getItems(),
                                 source.getOptional(),
@@ -43,7 +44,7 @@ final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     @Override
-    public List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+    public List<String> sourceVersions(ConfigMapAndSecretProjector sources, Volume volume) {
         return List.of(sources.secretVersion(volume.getSecret().getSecretName()));
     }
 }

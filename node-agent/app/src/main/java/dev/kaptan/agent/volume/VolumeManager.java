@@ -1,7 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.csi.CsiMounter;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
@@ -33,9 +33,9 @@ import java.util.function.Function;
 public final class VolumeManager {
     private final PodDirectories directories;
     private final VolumePluginRegistry plugins;
-    private final ConfigSource configSource;
-    private final ConfigSource cachedSource;
-    private final TokenCache tokens;
+    private final ConfigMapAndSecretSource configSource;
+    private final ConfigMapAndSecretSource cachedSource;
+    private final ProjectedTokenCache tokens;
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
     private final VolumeOperationListener listener;
@@ -46,10 +46,10 @@ public final class VolumeManager {
      */
     public VolumeManager(
             PodDirectories directories,
-            ConfigSource configSource,
-            ConfigSource cachedSource,
+            ConfigMapAndSecretSource configSource,
+            ConfigMapAndSecretSource cachedSource,
             ResourceFieldResolver resources,
-            TokenCache tokens,
+            ProjectedTokenCache tokens,
             PersistentVolumeReader claims,
             CsiMounter drivers,
             ImageVolumeStore images,
@@ -110,7 +110,8 @@ public final class VolumeManager {
      * they change.
      */
     public List<String> sourceVersions(Pod pod) {
-        var sources = new ConfigFileSources(cachedSource, pod.getMetadata().getNamespace());
+        var sources =
+                new ConfigMapAndSecretProjector(cachedSource, pod.getMetadata().getNamespace());
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> plugins.of(volume).sourceVersions(sources, volume).stream())
                 .toList();
@@ -121,9 +122,9 @@ public final class VolumeManager {
     }
 
     private List<VolumeSetupContext> setups(
-            Pod pod, PodAddresses addresses, ConfigSource from, List<String> warnings) {
+            Pod pod, PodAddresses addresses, ConfigMapAndSecretSource from, List<String> warnings) {
         createPodDirectory(PodAccessors.uid(pod));
-        var sources = new ConfigFileSources(from, pod.getMetadata().getNamespace());
+        var sources = new ConfigMapAndSecretProjector(from, pod.getMetadata().getNamespace());
         return pod.getSpec().getVolumes().stream()
                 .map(volume -> new VolumeSetupContext(pod, volume, addresses, sources, warnings))
                 .toList();

@@ -57,7 +57,7 @@ interface VolumePlugin {
     /**
      * Returns the resourceVersions of the volume's ConfigMaps and Secrets; "" for a missing one.
      */
-    default List<String> sourceVersions(ConfigFileSources sources, Volume volume) {
+    default List<String> sourceVersions(ConfigMapAndSecretProjector sources, Volume volume) {
         return List.of();
     }
 }

@@ -16,11 +16,11 @@ final class VolumePluginRegistry {
     VolumePluginRegistry(
             PodDirectories directories,
             ResourceFieldResolver resources,
-            TokenCache tokens,
+            ProjectedTokenCache tokens,
             PersistentVolumeReader claims,
             CsiMounter drivers,
             ImageVolumeStore images) {
-        var fields = new DownwardApiFiles(resources);
+        var fields = new DownwardApiProjector(resources);
         all =
                 List.of(
                         new EmptyDirVolumePlugin(directories),

@@ -18,7 +18,7 @@ record VolumeSetupContext(
         Pod pod,
         Volume volume,
         PodAddresses addresses,
-        ConfigFileSources sources,
+        ConfigMapAndSecretProjector sources,
         List<String> warnings) {
 
     String uid() {

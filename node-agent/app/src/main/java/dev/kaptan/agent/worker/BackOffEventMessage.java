@@ -12,8 +12,8 @@ final class BackOffEventMessage {
     private BackOffEventMessage() {}
 
     /** Returns an empty string if no event is needed, because the failure was already reported. */
-    static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState memory) {
-        var failure = memory.failures().get(held.container());
+    static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState workerState) {
+        var failure = workerState.failures().get(held.container());
         if (failure == null) {
             return "Back-off restarting failed container %s in pod %s"
                     .formatted(held.container(), PodAccessors.format(pod));

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.handler.HandlerTarget;
+import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
@@ -46,7 +46,7 @@ public final class ContainerKiller {
     private final PodSource pods;
     private final ContainerRuntime runtime;
     private final LifecycleHookRunner hooks;
-    private final PodEvents events;
+    private final PodEventSink events;
     private final ExecutorService threads;
     private final InstantSource clock;
     private final Map<String, Termination> terminations = new ConcurrentHashMap<>();
@@ -55,7 +55,7 @@ public final class ContainerKiller {
             PodSource pods,
             ContainerRuntime runtime,
             LifecycleHookRunner hooks,
-            PodEvents events,
+            PodEventSink events,
             ExecutorService threads,
             InstantSource clock) {
         this.pods = pods;
@@ -131,7 +131,7 @@ public final class ContainerKiller {
                 || !remaining(termination.deadline()).isPositive()) {
             return CompletableFuture.completedFuture(null);
         }
-        var hooked = new HandlerTarget(spec, container.id(), address);
+        var hooked = new ProbeOrHookTarget(spec, container.id(), address);
         return CompletableFuture.runAsync(
                 () -> hooks.preStop(pod, hooked, target.grace()), threads);
     }

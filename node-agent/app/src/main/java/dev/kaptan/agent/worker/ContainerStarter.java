@@ -3,7 +3,7 @@ package dev.kaptan.agent.worker;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.environment.EnvironmentResolver;
-import dev.kaptan.agent.handler.HandlerTarget;
+import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.plan.PodAction;
@@ -38,7 +38,7 @@ public final class ContainerStarter {
     private final ContainerSpecFactory specs;
     private final DraManager devices;
     private final LifecycleHookRunner hooks;
-    private final PodEvents events;
+    private final PodEventSink events;
     private final String hostIp;
 
     public ContainerStarter(
@@ -51,7 +51,7 @@ public final class ContainerStarter {
             ContainerSpecFactory specs,
             DraManager devices,
             LifecycleHookRunner hooks,
-            PodEvents events,
+            PodEventSink events,
             String hostIp) {
         this.runtime = runtime;
         this.images = images;
@@ -101,7 +101,7 @@ public final class ContainerStarter {
             throw failed(pod, container, "RunContainerError", failure.getMessage());
         }
         events.normal(pod, container.name(), "Started", "Container started");
-        if (!hooks.postStart(pod, new HandlerTarget(container, id, address(sandbox)))) {
+        if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address(sandbox)))) {
             runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
             throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
         }
@@ -147,7 +147,7 @@ public final class ContainerStarter {
         try {
             var addresses = new PodAddresses(hostIp, address(sandbox));
             var env = environment.of(pod, container, services.variables(pod), addresses);
-            var run =
+            var instanceConfig =
                     new ContainerSpecFactory.InstanceConfig(
                             step.attempt(),
                             step.round(),
@@ -155,7 +155,9 @@ public final class ContainerStarter {
                             env,
                             mounts.of(pod, container, step.attempt(), env));
             var volumes = mounts.devices(pod, container);
-            var spec = specs.of(pod, container, run).withDevices(List.of(), List.of(), volumes);
+            var spec =
+                    specs.of(pod, container, instanceConfig)
+                            .withDevices(List.of(), List.of(), volumes);
             return devices.addTo(spec, pod, container);
         } catch (PodConfigException e) {
             throw failed(pod, container, "CreateContainerConfigError", e.getMessage());

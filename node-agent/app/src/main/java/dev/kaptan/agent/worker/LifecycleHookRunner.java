@@ -1,8 +1,8 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.handler.HandlerResult;
-import dev.kaptan.agent.handler.HandlerRunner;
-import dev.kaptan.agent.handler.HandlerTarget;
+import dev.kaptan.agent.handler.ProbeOrHookResult;
+import dev.kaptan.agent.handler.ProbeOrHookRunner;
+import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
@@ -17,16 +17,16 @@ public final class LifecycleHookRunner {
      */
     private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 
-    private final HandlerRunner handlerRunner;
-    private final PodEvents events;
+    private final ProbeOrHookRunner handlerRunner;
+    private final PodEventSink events;
 
-    public LifecycleHookRunner(HandlerRunner handlerRunner, PodEvents events) {
+    public LifecycleHookRunner(ProbeOrHookRunner handlerRunner, PodEventSink events) {
         this.handlerRunner = handlerRunner;
         this.events = events;
     }
 
     /** Runs the postStart hook, if any. Returns false if it fails. */
-    boolean postStart(Pod pod, HandlerTarget target) {
+    boolean postStart(Pod pod, ProbeOrHookTarget target) {
         var lifecycle = target.container().spec().getLifecycle();
         if (lifecycle == null || lifecycle.getPostStart() == null) {
             return true;
@@ -44,7 +44,7 @@ public final class LifecycleHookRunner {
     }
 
     /** Runs the preStop hook for at most the grace period. */
-    void preStop(Pod pod, HandlerTarget target, Duration grace) {
+    void preStop(Pod pod, ProbeOrHookTarget target, Duration grace) {
         var hook = target.container().spec().getLifecycle().getPreStop();
         var handlerResult = handlerRunner.run(hook, target, grace);
         if (!handlerResult.success()) {
@@ -54,10 +54,10 @@ public final class LifecycleHookRunner {
 
     private void report(
             Pod pod,
-            HandlerTarget target,
+            ProbeOrHookTarget target,
             LifecycleHandler hook,
             String reason,
-            HandlerResult handlerResult) {
+            ProbeOrHookResult handlerResult) {
         var what =
                 hook.getExec() == null
                         ? "Http lifecycle hook"

@@ -8,7 +8,7 @@ import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.volume.ManagedPodFiles;
+import dev.kaptan.agent.volume.KubeletManagedFileWriter;
 import dev.kaptan.agent.volume.VolumeException;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -32,12 +32,12 @@ public final class PodActionExecutor {
     private final ContainerRuntime runtime;
     private final RuntimePodCache view;
     private final VolumeManager volumes;
-    private final ManagedPodFiles files;
+    private final KubeletManagedFileWriter files;
     private final ContainerStarter starter;
     private final ContainerKiller killer;
     private final PodResizer resizes;
     private final PodDeviceActions devices;
-    private final PodEvents events;
+    private final PodEventSink events;
     private final Supplier<PodNetworkRules> network;
     private final String hostIp;
     private final SandboxSpecFactory sandboxes;
@@ -47,12 +47,12 @@ public final class PodActionExecutor {
             ContainerRuntime runtime,
             RuntimePodCache view,
             VolumeManager volumes,
-            ManagedPodFiles files,
+            KubeletManagedFileWriter files,
             ContainerStarter starter,
             ContainerKiller killer,
             PodResizer resizes,
             DraManager devices,
-            PodEvents events,
+            PodEventSink events,
             Supplier<PodNetworkRules> network,
             String hostIp,
             SandboxSpecFactory sandboxes,
@@ -76,7 +76,7 @@ public final class PodActionExecutor {
      * Executes one action. A {@link ContainerRuntimeException}, {@link VolumeException} or {@link
      * PodConfigException} means that the rest of the plan cannot be executed now.
      */
-    void execute(Pod pod, PodAction podAction, PodWorkerState memory) {
+    void execute(Pod pod, PodAction podAction, PodWorkerState workerState) {
         switch (podAction) {
             case PodAction.PrepareVolumes() -> prepare(pod);
             case PodAction.CreateSandbox(int attempt) -> createSandbox(pod, attempt);
@@ -87,8 +87,9 @@ public final class PodActionExecutor {
                             "SandboxChanged",
                             "Pod sandbox changed, it will be killed and re-created.");
             case PodAction.KillContainers kill -> killer.kill(pod, kill, address(pod));
-            case PodAction.StartContainer start -> start(pod, start, memory);
-            case PodAction.ResizeContainer(var container) -> resizes.resize(pod, container, memory);
+            case PodAction.StartContainer start -> start(pod, start, workerState);
+            case PodAction.ResizeContainer(var container) ->
+                    resizes.resize(pod, container, workerState);
             case PodAction.StopSandbox(String id) -> runtime.stopSandbox(id);
             case PodAction.RemoveContainer(String id) -> runtime.removeContainer(id);
             case PodAction.RemoveSandbox(String id) -> runtime.removeSandbox(id);
@@ -183,11 +184,11 @@ public final class PodActionExecutor {
      * Returns the versions of the volumes' sources, or the last known ones while the API server is
      * unreachable.
      */
-    List<String> volumeSources(Pod pod, PodWorkerState memory) {
+    List<String> volumeSources(Pod pod, PodWorkerState workerState) {
         try {
             return volumes.sourceVersions(pod);
         } catch (KubernetesClientException away) {
-            return memory.volumeSources();
+            return workerState.volumeSources();
         }
     }
 
@@ -220,7 +221,7 @@ public final class PodActionExecutor {
         }
     }
 
-    private void start(Pod pod, PodAction.StartContainer start, PodWorkerState memory) {
+    private void start(Pod pod, PodAction.StartContainer start, PodWorkerState workerState) {
         var name = start.container();
         var container = PodContainer.named(pod, name);
         var observed = view.of(PodAccessors.uid(pod));
@@ -228,20 +229,20 @@ public final class PodActionExecutor {
         if (container == null || sandbox == null) {
             return;
         }
-        recordRestart(observed, name, memory);
+        recordRestart(observed, name, workerState);
         try {
             requirePolicies(pod, name, sandbox.ip());
             for (var omission : files.write(pod, SandboxSpecFactory.hostname(pod), sandbox.ip())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
             starter.start(pod, container, start, sandbox, target(pod, name, observed));
-            memory.recordStart(name);
+            workerState.recordStart(name);
         } catch (ContainerStartException e) {
-            memory.recordStartFailure(name, e, clock.instant());
+            workerState.recordStartFailure(name, e, clock.instant());
         } catch (UncheckedIOException rejected) { // for example on a full disk
             var why = String.valueOf(rejected.getMessage());
             events.warning(pod, name, "Failed", "Error: " + why);
-            memory.recordStartFailure(
+            workerState.recordStartFailure(
                     name,
                     new ContainerStartException("CreateContainerConfigError", why),
                     clock.instant());
@@ -273,10 +274,10 @@ public final class PodActionExecutor {
         return target == null ? null : target.id();
     }
 
-    private void recordRestart(ObservedPod observed, String name, PodWorkerState memory) {
+    private void recordRestart(ObservedPod observed, String name, PodWorkerState workerState) {
         var ended = observed.latest(name);
         if (ended != null && ObservedPod.exit(ended) != null) {
-            memory.recordRestart(ended, clock.instant());
+            workerState.recordRestart(ended, clock.instant());
         }
     }
 }

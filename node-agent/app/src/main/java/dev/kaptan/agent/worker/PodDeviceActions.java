@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Prepares and unprepares the devices of Pods, and records failures as events. */
-record PodDeviceActions(DraManager devices, PodEvents events) {
+record PodDeviceActions(DraManager devices, PodEventSink events) {
 
     /**
      * @throws RuntimeException if the Pod cannot start now

@@ -19,7 +19,7 @@ import java.util.HashMap;
 public final class PodResizer {
     private final AllocationManager allocations;
     private final ContainerRuntime runtime;
-    private final PodEvents events;
+    private final PodEventSink events;
     private final long nodeMemory;
 
     /**
@@ -28,7 +28,7 @@ public final class PodResizer {
     public PodResizer(
             AllocationManager allocations,
             ContainerRuntime runtime,
-            PodEvents events,
+            PodEventSink events,
             long nodeMemory) {
         this.allocations = allocations;
         this.runtime = runtime;
@@ -40,15 +40,16 @@ public final class PodResizer {
      * Tries to allocate the requested resources and records resize events. Returns the Pod with its
      * allocated resources.
      */
-    Pod allocate(Pod pod, ObservedPod observed, PodWorkerState memory) {
+    Pod allocate(Pod pod, ObservedPod observed, PodWorkerState workerState) {
         var response = allocations.allocate(pod, observed);
         if (response.accepted()) {
-            memory.resizeFailed(null);
-            memory.resizeInProgress(true);
+            workerState.resizeFailed(null);
+            workerState.resizeInProgress(true);
             events.normal(pod, null, "ResizeStarted", ResizeEventMessage.of("started", pod, null));
         }
         var reason = response.reason();
-        if (reason != null && memory.isNewlyRejected(reason + pod.getMetadata().getGeneration())) {
+        if (reason != null
+                && workerState.isNewlyRejected(reason + pod.getMetadata().getGeneration())) {
             events.warning(
                     pod,
                     null,
@@ -56,11 +57,14 @@ public final class PodResizer {
                     ResizeEventMessage.of(reason, pod, response.message()));
         }
         if (reason == null) {
-            memory.isNewlyRejected("");
+            workerState.isNewlyRejected("");
         }
-        memory.resizing(
+        workerState.resizing(
                 new ResizeState(
-                        sizes(observed), reason, response.message(), memory.resizing().error()));
+                        sizes(observed),
+                        reason,
+                        response.message(),
+                        workerState.resizing().error()));
         return response.pod();
     }
 
@@ -76,10 +80,10 @@ public final class PodResizer {
     }
 
     /** Records an event when a resize has completed. */
-    void reportCompletion(PodSnapshot view, PodWorkerState memory) {
+    void reportCompletion(PodSnapshot view, PodWorkerState workerState) {
         boolean inProgress = ResizeState.isInProgress(view);
-        if (memory.resizeInProgress(inProgress) && !inProgress) {
-            memory.resizeFailed(null);
+        if (workerState.resizeInProgress(inProgress) && !inProgress) {
+            workerState.resizeFailed(null);
             events.normal(
                     view.pod(),
                     null,
@@ -93,7 +97,7 @@ public final class PodResizer {
      *
      * @throws ContainerRuntimeException if they cannot be applied now
      */
-    void resize(Pod pod, Container container, PodWorkerState memory) {
+    void resize(Pod pod, Container container, PodWorkerState workerState) {
         var desired = PodContainer.named(pod, container.name());
         if (desired == null) {
             return;
@@ -105,7 +109,7 @@ public final class PodResizer {
                     container.id(), CgroupResourceCalculator.of(pod, desired, nodeMemory));
         } catch (ContainerRuntimeException failure) {
             var words = String.valueOf(failure.getMessage());
-            if (memory.resizeFailed(words)) {
+            if (workerState.resizeFailed(words)) {
                 events.warning(
                         pod, null, "ResizeError", ResizeEventMessage.of("error", pod, words));
             }

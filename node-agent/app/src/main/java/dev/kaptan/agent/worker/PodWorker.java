@@ -60,7 +60,7 @@ final class PodWorker implements Runnable {
 
     private final String uid;
     private final PodWorkerContext context;
-    private final PodWorkerState memory = new PodWorkerState();
+    private final PodWorkerState workerState = new PodWorkerState();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
     private final Instant firstSeen;
@@ -143,8 +143,8 @@ final class PodWorker implements Runnable {
         try {
             return refreshablePod != null
                     && !context.steps()
-                            .volumeSources(refreshablePod, memory)
-                            .equals(memory.volumeSources());
+                            .volumeSources(refreshablePod, workerState)
+                            .equals(workerState.volumeSources());
         } catch (RuntimeException e) {
             return true; // the full sync will hit the same error and report it
         }
@@ -156,7 +156,7 @@ final class PodWorker implements Runnable {
         refreshablePod = null;
         try {
             var pod = context.pods().pod(uid);
-            var nextSync = pod == null ? syncOrphan() : sync(memory.newest(pod));
+            var nextSync = pod == null ? syncOrphan() : sync(workerState.newest(pod));
             retry = FIRST_RETRY;
             return nextSync;
         } catch (RuntimeException
@@ -200,7 +200,7 @@ final class PodWorker implements Runnable {
 
     private Instant syncAdmitted(Pod pod) {
         var view = takeSnapshot(pod);
-        context.resizes().reportCompletion(view, memory);
+        context.resizes().reportCompletion(view, workerState);
         var plan = PodActionPlanner.plan(view);
         updateStatus(pod, view, plan);
         recordBackoffEvents(pod, plan);
@@ -233,7 +233,7 @@ final class PodWorker implements Runnable {
             if (podAction instanceof PodAction.DeletePodObject) {
                 return delete(pod);
             }
-            context.steps().execute(view.pod(), podAction, memory);
+            context.steps().execute(view.pod(), podAction, workerState);
         }
         context.runtime().relist();
         return context.clock().instant();
@@ -243,11 +243,11 @@ final class PodWorker implements Runnable {
         var reason = rejected.reason();
         var why = rejected.message();
         context.events().warning(pod, null, reason, why);
-        memory.setWritten(
+        workerState.setWritten(
                 context.api().updateStatus(pod, PodStatusGenerator.rejected(pod, reason, why)));
         // Delay the next sync if the status was not written, as for a static Pod without a mirror
         // Pod.
-        return context.clock().instant().plus(memory.hasWritten() ? Duration.ZERO : MAX_RETRY);
+        return context.clock().instant().plus(workerState.hasWritten() ? Duration.ZERO : MAX_RETRY);
     }
 
     /** Returns when to retry a deferred resize, or {@code Instant.MAX} if there is none. */
@@ -262,9 +262,10 @@ final class PodWorker implements Runnable {
         var texts = new HashMap<String, String>();
         plan.backedOff()
                 .forEach(held ->
-                        texts.put(BackOffEventMessage.of(pod, held, memory), held.container()));
+                        texts.put(
+                                BackOffEventMessage.of(pod, held, workerState), held.container()));
         texts.remove("");
-        for (var text : memory.newlyAnnounced(Set.copyOf(texts.keySet()))) {
+        for (var text : workerState.newlyAnnounced(Set.copyOf(texts.keySet()))) {
             context.events().warning(pod, texts.get(text), "BackOff", text);
         }
     }
@@ -275,21 +276,21 @@ final class PodWorker implements Runnable {
             return Instant.MAX;
         }
         var now = context.clock().instant();
-        if (memory.volumesRefreshed().equals(Instant.MIN)) {
-            memory.refreshedVolumes(now, List.of());
+        if (workerState.volumesRefreshed().equals(Instant.MIN)) {
+            workerState.refreshedVolumes(now, List.of());
         } else {
             refreshOldVolumes(pod, now);
         }
         refreshablePod = pod;
-        return memory.volumesRefreshed().plus(VOLUME_REFRESH);
+        return workerState.volumesRefreshed().plus(VOLUME_REFRESH);
     }
 
     private void refreshOldVolumes(Pod pod, Instant now) {
-        var sources = context.steps().volumeSources(pod, memory);
-        boolean due = !now.isBefore(memory.volumesRefreshed().plus(VOLUME_REFRESH));
-        if (due || !sources.equals(memory.volumeSources())) {
+        var sources = context.steps().volumeSources(pod, workerState);
+        boolean due = !now.isBefore(workerState.volumesRefreshed().plus(VOLUME_REFRESH));
+        if (due || !sources.equals(workerState.volumeSources())) {
             context.steps().refreshVolumes(pod);
-            memory.refreshedVolumes(now, sources);
+            workerState.refreshedVolumes(now, sources);
         }
     }
 
@@ -309,16 +310,16 @@ final class PodWorker implements Runnable {
 
     private PodSnapshot takeSnapshot(Pod pod) {
         var observed = context.runtime().of(uid);
-        memory.setMessages(context.messages().of(observed, memory.messages()));
+        workerState.setMessages(context.messages().of(observed, workerState.messages()));
         probe(pod, observed);
-        var sized = context.resizes().allocate(pod, observed, memory);
+        var sized = context.resizes().allocate(pod, observed, workerState);
         return new PodSnapshot(
                 sized,
                 observed,
-                memory.backOffs(),
-                memory.failures(),
+                workerState.backOffs(),
+                workerState.failures(),
                 context.prober().health(observed),
-                memory.resizing(),
+                workerState.resizing(),
                 context.evictionState().eviction(uid),
                 context.clock().instant());
     }
@@ -337,14 +338,14 @@ final class PodWorker implements Runnable {
         var status =
                 PodStatusGenerator.of(
                         new PodStatusInput(
-                                view, plan.backedOff(), memory.messages(), context.hostIp()));
+                                view, plan.backedOff(), workerState.messages(), context.hostIp()));
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             // Release the devices before reporting termination, after which other Pods may use
             // them.
             context.steps().releaseDevices(pod);
         }
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
-            memory.setWritten(context.api().updateStatus(pod, status));
+            workerState.setWritten(context.api().updateStatus(pod, status));
             recordStartLatency(pod, status);
         }
     }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Triggers a Pod sync when a probe result changes, and records an event when a probe fails. */
 public final class ProbeResultListener implements ProbeManager.ProbeListener {
-    private final PodEvents events;
+    private final PodEventSink events;
     private volatile @Nullable PodWorkers workers;
 
-    public ProbeResultListener(PodEvents events) {
+    public ProbeResultListener(PodEventSink events) {
         this.events = events;
     }
 

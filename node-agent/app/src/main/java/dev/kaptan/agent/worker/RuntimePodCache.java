@@ -62,10 +62,10 @@ public final class RuntimePodCache {
      * caller sees the effects of what it did before the call.
      */
     public void relist() {
-        long mine = requests.incrementAndGet();
+        long requestNumber = requests.incrementAndGet();
         relistLock.lock();
         try {
-            if (served < mine) {
+            if (served < requestNumber) {
                 long upTo = requests.get();
                 var before = pods;
                 pods = timedList();

@@ -13,7 +13,7 @@ import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.testing.FakePodRuntime;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.resource.ResourceLists;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -80,7 +80,7 @@ class PredicateAdmitHandlerTest {
                         new AllocationCheckpoints(directory::resolve),
                         pods::values,
                         this::observed,
-                        () -> Resources.NONE);
+                        () -> ComputeResourceAmounts.NONE);
         admitHandler =
                 new PredicateAdmitHandler(
                         node,

@@ -56,7 +56,7 @@ class CdiDeviceInjectorTest {
     }
 
     private ContainerSpec add(String... names) {
-        var specs = new CdiSpecs(List.of(first, second, directory.resolve("absent")));
+        var specs = new CdiSpecReader(List.of(first, second, directory.resolve("absent")));
         return new CdiDeviceInjector(specs, Set::of).add(CONTAINER, List.of(names));
     }
 
@@ -140,7 +140,8 @@ class CdiDeviceInjectorTest {
     @Test
     void delegatesToAnEngineWithNativeCdiSupport() {
         var container =
-                new CdiDeviceInjector(new CdiSpecs(List.of()), () -> Set.of(RuntimeFeature.CDI))
+                new CdiDeviceInjector(
+                                new CdiSpecReader(List.of()), () -> Set.of(RuntimeFeature.CDI))
                         .add(CONTAINER, List.of("v.example/gpu=0"));
         assertThat(container.devices()).containsExactly(new Device.CdiDevice("v.example/gpu=0"));
         assertThat(container.env()).isEqualTo(CONTAINER.env());

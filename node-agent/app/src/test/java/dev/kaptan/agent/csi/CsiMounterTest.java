@@ -408,7 +408,7 @@ class CsiMounterTest {
     void appliesFsGroupAccordingToTheDriversPolicy() throws Exception {
         var taken = new ArrayList<Path>();
         var group =
-                new VolumeOwnership() {
+                new VolumeOwnershipChanger() {
                     @Override
                     public int group() {
                         return 7;

@@ -2,7 +2,7 @@ package dev.kaptan.agent.csi;
 
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.agent.plugin.PluginWatcher;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.TokenSource;
 import dev.kaptan.csi.driver.FakeCsiDriver;
 import dev.kaptan.csi.driver.FakeCsiNodeService;
@@ -54,7 +54,7 @@ public final class CsiNodeFixture implements AutoCloseable {
     /** Creates a mounter in the state of a newly started agent. */
     public CsiMounter volumes() {
         var configSource =
-                new ConfigSource() {
+                new ConfigMapAndSecretSource() {
                     @Override
                     public ConfigMap configMap(String namespace, String name) {
                         return null;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.agent.cdi.CdiDeviceInjector;
-import dev.kaptan.agent.cdi.CdiSpecs;
+import dev.kaptan.agent.cdi.CdiSpecReader;
 import dev.kaptan.agent.plugin.PluginSocketClient;
 import dev.kaptan.agent.plugin.PluginWatcher;
 import dev.kaptan.agent.spec.PodContainer;
@@ -70,8 +70,8 @@ class DraManagerTest {
     private DraPluginManager drivers;
     private PluginWatcher watch;
 
-    private final DeviceApi api =
-            new DeviceApi() {
+    private final DraApi api =
+            new DraApi() {
                 @Override
                 public ResourceClaim claim(String namespace, String name) {
                     return claims.get(name);
@@ -134,7 +134,8 @@ class DraManagerTest {
                 directory.resolve("notes"),
                 drivers,
                 api,
-                new CdiDeviceInjector(new CdiSpecs(List.of(directory.resolve("cdi"))), Set::of),
+                new CdiDeviceInjector(
+                        new CdiSpecReader(List.of(directory.resolve("cdi"))), Set::of),
                 boot);
     }
 
@@ -359,7 +360,7 @@ class DraManagerTest {
                         directory.resolve("notes"),
                         DraPluginLookup.SIMULATED,
                         api,
-                        new CdiDeviceInjector(new CdiSpecs(List.of()), Set::of),
+                        new CdiDeviceInjector(new CdiSpecReader(List.of()), Set::of),
                         "boot-1");
         simulated.prepare(pod);
         assertThat(env(simulated, pod)).isEqualTo(container().env());

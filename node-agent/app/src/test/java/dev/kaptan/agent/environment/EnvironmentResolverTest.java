@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Collections.nCopies;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 
 class EnvironmentResolverTest {
-    private static final ConfigSource REFERENCES =
-            new ConfigSource() {
+    private static final ConfigMapAndSecretSource REFERENCES =
+            new ConfigMapAndSecretSource() {
                 @Override
                 public ConfigMap configMap(String namespace, String name) {
                     return name.equals("cm")

@@ -3,7 +3,7 @@ package dev.kaptan.agent.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.spec.PodContainer;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 class UpstreamEnvironmentTest {
 
-    private record RowConfigSource(UpstreamCase upstreamCase) implements ConfigSource {
+    private record RowConfigSource(UpstreamCase upstreamCase) implements ConfigMapAndSecretSource {
 
         @SuppressWarnings("unchecked") // a list of objects
         private <T> Stream<T> list(String field, Class<T> type) {

@@ -95,7 +95,7 @@ class GrpcProberTest {
         server.shutdownNow();
     }
 
-    private static HandlerResult probe(int port, String service, Duration timeout) {
+    private static ProbeOrHookResult probe(int port, String service, Duration timeout) {
         var action = new GRPCActionBuilder().withPort(port).withService(service).build();
         return GrpcProber.run(action, "127.0.0.1", timeout);
     }
@@ -103,14 +103,14 @@ class GrpcProberTest {
     @Test
     void reportsTheServingStatus() {
         assertThat(probe(server.getPort(), null, LONG_TIMEOUT))
-                .isEqualTo(new HandlerResult(true, "service healthy"));
+                .isEqualTo(new ProbeOrHookResult(true, "service healthy"));
         assertThat(probe(server.getPort(), "draining", LONG_TIMEOUT))
                 .isEqualTo(
-                        new HandlerResult(
+                        new ProbeOrHookResult(
                                 false, "service unhealthy (responded with \"NOT_SERVING\")"));
         assertThat(probe(server.getPort(), "other", LONG_TIMEOUT))
                 .isEqualTo(
-                        new HandlerResult(
+                        new ProbeOrHookResult(
                                 false,
                                 "error: health rpc probe failed: rpc error: code = NotFound"
                                         + " desc = unknown service"));

@@ -75,17 +75,17 @@ class HttpProberTest {
         return (request, out) -> out.write(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private HandlerResult check(HTTPGetAction get, Duration timeout) {
+    private ProbeOrHookResult check(HTTPGetAction get, Duration timeout) {
         return check(get, server.getLocalPort(), timeout);
     }
 
-    private static HandlerResult check(HTTPGetAction get, int port, Duration timeout) {
+    private static ProbeOrHookResult check(HTTPGetAction get, int port, Duration timeout) {
         get.setPort(new IntOrString(port));
         var container = PodContainer.mainContainers(pod("Always", container("a"))).getFirst();
-        return HttpProber.run(get, new HandlerTarget(container, "id", "127.0.0.1"), timeout);
+        return HttpProber.run(get, new ProbeOrHookTarget(container, "id", "127.0.0.1"), timeout);
     }
 
-    private HandlerResult check(String path) {
+    private ProbeOrHookResult check(String path) {
         return check(new HTTPGetActionBuilder().withPath(path).build(), Duration.ofSeconds(30));
     }
 

@@ -11,13 +11,13 @@ import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.network.proxy.NftRuleSource;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.network.proxy.ProxySettings;
-import dev.kaptan.network.proxy.RuleClaim;
-import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 import dev.kaptan.network.route.PodRouteController;
 import dev.kaptan.testing.Polling;
@@ -74,7 +74,7 @@ class HostNetworkTest {
     private ServiceProxy proxy;
     private final Set<String> rejected = ConcurrentHashMap.newKeySet();
 
-    private static final class RecordingHost implements HostAccess {
+    private static final class RecordingHost implements PrivilegedHostAccess {
         private final List<String> programs = new CopyOnWriteArrayList<>();
         private final List<String> scripts = new CopyOnWriteArrayList<>();
         private volatile boolean succeeds = true;
@@ -109,9 +109,9 @@ class HostNetworkTest {
                         settings,
                         informers,
                         controllers,
-                        RuleSource.NONE,
+                        NftRuleSource.NONE,
                         () -> "",
-                        new WarningEvents(
+                        new WarningEventReporter(
                                 (object, reason, message) ->
                                         rejected.add(
                                                 object.getMetadata().getName() + ": " + message),
@@ -360,7 +360,7 @@ class HostNetworkTest {
                                 true),
                         (_, _, _) -> {},
                         InstantSource.system());
-        Map<String, List<RuleClaim>> claims = new ConcurrentHashMap<>();
+        Map<String, List<NftElementClaim>> claims = new ConcurrentHashMap<>();
         informers
                 .of(NetworkPolicy.class)
                 .handle(
@@ -393,7 +393,7 @@ class HostNetworkTest {
     }
 
     private static boolean hasRules(
-            NetworkPolicyRuleSource policies, Map<String, List<RuleClaim>> claims) {
+            NetworkPolicyRuleSource policies, Map<String, List<NftElementClaim>> claims) {
         if (policies.ready()) {
             claims.putAll(policies.drainChanges());
         }

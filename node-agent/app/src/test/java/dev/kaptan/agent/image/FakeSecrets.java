@@ -1,6 +1,6 @@
 package dev.kaptan.agent.image;
 
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.testing.TestPods;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Image pull Secrets by name. */
-final class FakeSecrets implements ConfigSource {
+final class FakeSecrets implements ConfigMapAndSecretSource {
     static final String TYPE = "kubernetes.io/dockerconfigjson";
 
     private final Map<String, Secret> secrets = new HashMap<>();

@@ -42,12 +42,12 @@ class ImageGarbageCollectorTest {
                     .withImage("users:1");
     private Instant now = START;
     private Set<String> volumes = Set.of();
-    private PulledImages pulled;
+    private PulledImageTracker pulled;
     private ImageGarbageCollector collector;
 
     @BeforeEach
     void restart() {
-        pulled = new PulledImages(directory.resolve("agent/pulled-images"));
+        pulled = new PulledImageTracker(directory.resolve("agent/pulled-images"));
         collector =
                 new ImageGarbageCollector(
                         runtime, pulled, Duration.ofMinutes(2), () -> volumes, () -> now);

@@ -79,7 +79,7 @@ class PrivateImagesTest {
     }
 
     private void ensure(String reference, String policy, String... names) {
-        var pulled = new PulledImages(directory.resolve("pulled-images"));
+        var pulled = new PulledImageTracker(directory.resolve("pulled-images"));
         var records = new ImagePullRecords(runtime, directory);
         var image =
                 new ImagePuller(runtime, secrets, pulled, records, InstantSource.system())

@@ -155,13 +155,13 @@ class NodeObjectFactoryTest {
             Files.createDirectory(folder.resolve(size));
             Files.writeString(folder.resolve(size).resolve("nr_hugepages"), "3\n");
         }
-        assertThat(new HugePages(folder).bytes())
+        assertThat(new HugetlbCapacityReader(folder).bytes())
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of(
                                 "hugepages-2Mi", 6L << 20,
                                 "hugepages-64Ki", 192L << 10,
                                 "hugepages-1Gi", 0L));
-        assertThat(new HugePages(folder.resolve("none")).bytes())
+        assertThat(new HugetlbCapacityReader(folder.resolve("none")).bytes())
                 .containsOnlyKeys("hugepages-2Mi", "hugepages-1Gi");
     }
 

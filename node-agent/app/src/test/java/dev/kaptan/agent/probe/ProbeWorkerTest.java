@@ -2,7 +2,7 @@ package dev.kaptan.agent.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.handler.HandlerResult;
+import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ProbeWorkerTest {
         Deque<Boolean> left = new ArrayDeque<>(List.of(results));
         new ProbeWorker(
                         times,
-                        () -> new HandlerResult(left.poll(), "said"),
+                        () -> new ProbeOrHookResult(left.poll(), "said"),
                         () -> true,
                         verdicts::add,
                         failures::add,

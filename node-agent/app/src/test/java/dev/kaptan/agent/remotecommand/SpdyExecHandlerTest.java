@@ -100,7 +100,7 @@ class SpdyExecHandlerTest {
         private final SpdySession frames = new SpdySession(this::send);
         private final SpdyExecHandler agent =
                 new SpdyExecHandler(
-                        SpdyProtocol.V4,
+                        SpdyExecProtocol.V4,
                         TERMINAL,
                         channels -> start(),
                         new SpdySession(this::receive),

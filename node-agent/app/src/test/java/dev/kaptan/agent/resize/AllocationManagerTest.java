@@ -9,7 +9,7 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.agent.testing.TestPods;
 import dev.kaptan.client.resource.PodRequests;
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 
@@ -30,7 +30,8 @@ import java.util.TreeMap;
 
 /** Tests allocations on a node with one CPU and 1000 bytes. */
 class AllocationManagerTest {
-    private static final Resources NODE = new Resources(1000, 1000, 0, Map.of());
+    private static final ComputeResourceAmounts NODE =
+            new ComputeResourceAmounts(1000, 1000, 0, Map.of());
 
     @TempDir Path directory;
     private final Map<String, Pod> pods = new TreeMap<>();
@@ -94,7 +95,7 @@ class AllocationManagerTest {
         return allocations.allocate(pod, observed.get(PodAccessors.uid(pod)));
     }
 
-    private static Resources allocated(AllocationManager.ResizeResult response) {
+    private static ComputeResourceAmounts allocated(AllocationManager.ResizeResult response) {
         return PodRequests.of(response.pod());
     }
 
@@ -108,7 +109,7 @@ class AllocationManagerTest {
                 .isEqualTo(
                         "Node didn't have enough resource: cpu, requested: 700, used: 400,"
                                 + " capacity: 1000");
-        assertThat(allocated(later)).isEqualTo(new Resources(500, 500, 0, Map.of()));
+        assertThat(allocated(later)).isEqualTo(new ComputeResourceAmounts(500, 500, 0, Map.of()));
         var never = resize(pod("a", 500, 2000));
         assertThat(never.reason()).isEqualTo("Infeasible");
         assertThat(never.message())
@@ -150,7 +151,7 @@ class AllocationManagerTest {
         run(pod("b", 50, 50));
         assertThat(resize(pod("b", 200, 50)).reason()).isEqualTo("Deferred");
         assertThat(allocated(resize(pod("a", 2000, 500))))
-                .isEqualTo(new Resources(900, 500, 0, Map.of()));
+                .isEqualTo(new ComputeResourceAmounts(900, 500, 0, Map.of()));
     }
 
     @Test
@@ -161,7 +162,7 @@ class AllocationManagerTest {
             for (int i = 0; i < 5; i++) {
                 run(pod(seed + "-" + i, 200, 200));
             }
-            var given = new TreeMap<String, Resources>();
+            var given = new TreeMap<String, ComputeResourceAmounts>();
             pods.forEach((uid, pod) -> given.put(uid, PodRequests.of(pod)));
             for (int step = 0; step < 30; step++) {
                 var uid = seed + "-" + random.nextInt(5);
@@ -170,7 +171,9 @@ class AllocationManagerTest {
                     restart();
                 }
                 given.put(uid, allocated(resize(wish)));
-                var sum = given.values().stream().reduce(Resources.NONE, Resources::plus);
+                var sum =
+                        given.values().stream()
+                                .reduce(ComputeResourceAmounts.NONE, ComputeResourceAmounts::plus);
                 assertThat(sum.cpuMillis()).as("seed %d, CPU", seed).isLessThanOrEqualTo(1000);
                 assertThat(sum.memoryBytes()).as("seed %d, memory", seed).isLessThanOrEqualTo(1000);
             }

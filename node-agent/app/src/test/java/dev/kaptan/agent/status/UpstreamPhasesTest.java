@@ -31,8 +31,8 @@ class UpstreamPhasesTest {
         var mains = PodContainer.mainContainers(pod);
         var actual =
                 upstreamCase.input().get("terminal").equals(true)
-                        ? PodPhase.terminalPhase(statuses(upstreamCase, mains))
-                        : PodPhase.activePhase(
+                        ? PodPhaseCalculator.terminalPhase(statuses(upstreamCase, mains))
+                        : PodPhaseCalculator.activePhase(
                                 inits,
                                 statuses(upstreamCase, inits),
                                 mains,

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.testing;
 
 import dev.kaptan.agent.boot.AgentConfiguration;
-import dev.kaptan.client.boot.ServiceDefaults;
+import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.testing.Polling;
 
@@ -59,7 +59,8 @@ public final class AgentUnderTest implements AutoCloseable {
             ContainerRuntime runtime,
             int port,
             String... more) {
-        var application = ServiceDefaults.application(AgentConfiguration.class, "agent", port);
+        var application =
+                SpringApplicationFactory.application(AgentConfiguration.class, "agent", port);
         application.addInitializers(context ->
                 ((GenericApplicationContext) context)
                         .registerBean(

@@ -89,7 +89,7 @@ public final class FakePodRuntime {
         return add(
                 name,
                 attempt,
-                new ContainerState.Exited(at.minusSeconds(5), at, code, ExitCause.ENDED, ""));
+                new ContainerState.Exited(at.minusSeconds(5), at, code, ExitCause.EXITED, ""));
     }
 
     public FakePodRuntime created(String name, int attempt) {
@@ -102,7 +102,7 @@ public final class FakePodRuntime {
         var at = NOW.minusSeconds(1);
         containers.replaceAll(c ->
                 c == newest
-                        ? with(c, new ContainerState.Exited(at, at, code, ExitCause.ENDED, ""))
+                        ? with(c, new ContainerState.Exited(at, at, code, ExitCause.EXITED, ""))
                         : c);
     }
 
@@ -187,7 +187,7 @@ public final class FakePodRuntime {
                         ? with(
                                 c,
                                 new ContainerState.Exited(
-                                        NOW.minusSeconds(60), NOW, 143, ExitCause.ENDED, ""))
+                                        NOW.minusSeconds(60), NOW, 143, ExitCause.EXITED, ""))
                         : c);
     }
 

@@ -1,8 +1,8 @@
 package dev.kaptan.agent.testing;
 
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,7 +27,7 @@ import java.util.List;
 public final class TestApiServer implements AutoCloseable {
     public final LoopbackServer server = new LoopbackServer(Clock.systemUTC());
     public final KubernetesClient client =
-            ApiConnection.open(
+            KubernetesClientFactory.open(
                     new Credentials.Explicit(server.url(), null, null, null, null), "test");
 
     /** Creates the objects of a manifest. */

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 class EtcFilesTest {
-    private static final ClusterDns NO_DNS = new ClusterDns(List.of(), "cluster.local");
+    private static final ClusterDnsSettings NO_DNS =
+            new ClusterDnsSettings(List.of(), "cluster.local");
     private static final String HOST = "search corp\nnameserver 1.1.1.1\noptions ndots:1 edns0\n";
 
     @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
-import dev.kaptan.agent.image.PulledImages;
+import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.EmptyConfigSource;
 import dev.kaptan.agent.testing.TestLayerBuilder;
@@ -52,7 +52,7 @@ class ImageVolumeStoreTest {
                 new ImagePuller(
                         runtime,
                         new EmptyConfigSource(),
-                        new PulledImages(directory.resolve("pulled-images")),
+                        new PulledImageTracker(directory.resolve("pulled-images")),
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
                         InstantSource.system());
         images =

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodAddresses;
-import dev.kaptan.agent.simulated.SimulatedVolumes;
+import dev.kaptan.agent.simulated.SimulatedPersistentVolumeReader;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -64,7 +64,7 @@ class PvcVolumePluginTest {
     private Path prepared(Pod pod) throws Exception {
         var volume = pod.getSpec().getVolumes().getFirst();
         var none =
-                new dev.kaptan.agent.reference.ConfigSource() {
+                new dev.kaptan.agent.reference.ConfigMapAndSecretSource() {
                     @Override
                     public ConfigMap configMap(String namespace, String name) {
                         return null;
@@ -80,7 +80,7 @@ class PvcVolumePluginTest {
                         pod,
                         volume,
                         new PodAddresses("192.168.0.1", "10.0.0.9"),
-                        new ConfigFileSources(none, "default"),
+                        new ConfigMapAndSecretProjector(none, "default"),
                         new ArrayList<>()));
         return plugin.path(pod, volume);
     }
@@ -183,7 +183,7 @@ class PvcVolumePluginTest {
 
     @Test
     void aSimulatedNodeUsesADirectoryForAnyVolumeType() throws Exception {
-        plugin = plugin(new SimulatedVolumes(claims, data.resolve("simulated")));
+        plugin = plugin(new SimulatedPersistentVolumeReader(claims, data.resolve("simulated")));
         claims.bound("local", data.resolve("gone").toString());
         claims.bound("csi", data.resolve("gone").toString());
         var driven = claims.volumes.get("pv-csi").getSpec();

@@ -67,7 +67,8 @@ class UpstreamEtcFilesTest {
                         upstreamCase.input().getOrDefault("clusterDNS", List.of("10.96.0.10"));
         var node = (String) upstreamCase.input().getOrDefault("resolv", NODE_RESOLV);
         var desired =
-                ResolvConf.of(upstreamCase.pod(), node, new ClusterDns(servers, "cluster.local"));
+                ResolvConf.of(
+                        upstreamCase.pod(), node, new ClusterDnsSettings(servers, "cluster.local"));
         var fitting = desired.truncated();
         assertThat(fitting.nameservers()).isEqualTo(upstreamCase.expectedMap().get("servers"));
         assertThat(fitting.searches()).isEqualTo(upstreamCase.expectedMap().get("searches"));

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
-import dev.kaptan.agent.image.PulledImages;
-import dev.kaptan.agent.reference.CachingConfigSource;
-import dev.kaptan.agent.reference.ConfigSource;
+import dev.kaptan.agent.image.PulledImageTracker;
+import dev.kaptan.agent.reference.CachingConfigMapAndSecretSource;
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -66,7 +66,7 @@ class VolumeManagerTest {
     void setUp() {
         directories = new PodDirectories(data);
         var configSource =
-                new ConfigSource() {
+                new ConfigMapAndSecretSource() {
                     @Override
                     public ConfigMap configMap(String namespace, String name) {
                         return maps.get(name);
@@ -86,20 +86,21 @@ class VolumeManagerTest {
                 new VolumeManager(
                         directories,
                         configSource,
-                        new CachingConfigSource(configSource, Duration.ofSeconds(30), clock),
+                        new CachingConfigMapAndSecretSource(
+                                configSource, Duration.ofSeconds(30), clock),
                         new ResourceFieldResolver(Map.of()),
-                        new TokenCache(source, clock),
+                        new ProjectedTokenCache(source, clock),
                         new FakePersistentVolumeReader(),
                         new CsiNodeFixture(data.resolve("kubelet")).volumes(),
                         images(configSource, clock),
                         (type, took, succeeded) -> created.add(type + " " + succeeded));
     }
 
-    private ImageVolumeStore images(ConfigSource configSource, InstantSource clock) {
+    private ImageVolumeStore images(ConfigMapAndSecretSource configSource, InstantSource clock) {
         var runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
-        var pulled = new PulledImages(data.resolve("pulled-images"));
+        var pulled = new PulledImageTracker(data.resolve("pulled-images"));
         return new ImageVolumeStore(
                 runtime,
                 new ImagePuller(
@@ -344,8 +345,8 @@ class VolumeManagerTest {
 
     private Mount mount(Pod pod, String subPath) {
         volumes.prepare(pod, ADDRESSES);
-        var dns = new ClusterDns(List.of(), "cluster.local");
-        var files = new ManagedPodFiles(directories, Path.of("/etc"), () -> dns);
+        var dns = new ClusterDnsSettings(List.of(), "cluster.local");
+        var files = new KubeletManagedFileWriter(directories, Path.of("/etc"), () -> dns);
         var mounts =
                 new ContainerMountResolver(
                         volumes,

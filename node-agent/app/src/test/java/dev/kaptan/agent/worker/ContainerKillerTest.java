@@ -8,7 +8,7 @@ import static dev.kaptan.agent.testing.TestPods.withInits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.agent.handler.HandlerRunner;
+import dev.kaptan.agent.handler.ProbeOrHookRunner;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.plan.PodActionPlanner;
 import dev.kaptan.agent.testing.FakePodRuntime;
@@ -49,7 +49,7 @@ class ContainerKillerTest {
             new ContainerKiller(
                     uid -> now.get(),
                     runtime(),
-                    new LifecycleHookRunner(new HandlerRunner(runtime()), events()),
+                    new LifecycleHookRunner(new ProbeOrHookRunner(runtime()), events()),
                     events(),
                     threads,
                     InstantSource.system());
@@ -96,8 +96,8 @@ class ContainerKillerTest {
         latch(name).countDown();
     }
 
-    private static PodEvents events() {
-        return new PodEvents() {
+    private static PodEventSink events() {
+        return new PodEventSink() {
             @Override
             public void normal(Pod pod, String container, String reason, String message) {}
 

@@ -1,10 +1,10 @@
 package dev.kaptan.network.gateway;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.gateway.Hostnames;
+import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.HttpRouter;
-import dev.kaptan.network.http.LocalhostPorts;
+import dev.kaptan.network.http.LocalhostPortChecker;
 import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
@@ -92,7 +92,8 @@ final class GatewayListeners {
         });
         if (!changed.isEmpty() || !added.isEmpty()) {
             added.removeAll(changed); // this Gateway already listens on them
-            addresses = LocalhostPorts.addresses(addresses.isEmpty() ? ports.keySet() : added);
+            addresses =
+                    LocalhostPortChecker.addresses(addresses.isEmpty() ? ports.keySet() : added);
             registerWithServiceProxy();
         }
     }
@@ -103,7 +104,8 @@ final class GatewayListeners {
                 server.open(
                         request -> port.portConfig.router().route(request),
                         portConfig.secure()
-                                ? new SniKeyManager(port::identities, Hostnames::patternsMatching)
+                                ? new SniKeyManager(
+                                        port::identities, HostnameMatcher::patternsMatching)
                                 : null);
         return port;
     }

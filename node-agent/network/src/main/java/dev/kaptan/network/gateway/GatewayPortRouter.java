@@ -2,7 +2,7 @@ package dev.kaptan.network.gateway;
 
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
-import dev.kaptan.client.gateway.Hostnames;
+import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.gateway.RouteAttachment;
@@ -108,12 +108,12 @@ final class GatewayPortRouter implements HttpRouter {
                 var names = port == null ? null : port.listeners.get(hosts.listener().host());
                 if (names != null) {
                     var action = new HttpRouteRuleAction(rule, number, random);
-                    var ways =
+                    var matchActions =
                             matches.stream().map(match -> new MatchAction(match, action)).toList();
                     hosts.names()
                             .forEach(name ->
                                     names.computeIfAbsent(name, absent -> new ArrayList<>())
-                                            .addAll(ways));
+                                            .addAll(matchActions));
                 }
             }
         }
@@ -125,8 +125,8 @@ final class GatewayPortRouter implements HttpRouter {
                 .values()
                 .forEach(names ->
                         names.values()
-                                .forEach(ways ->
-                                        ways.sort(
+                                .forEach(matchActions ->
+                                        matchActions.sort(
                                                 Comparator.comparing(
                                                         MatchAction::match, RequestMatch.ORDER))));
     }
@@ -134,7 +134,8 @@ final class GatewayPortRouter implements HttpRouter {
     @Override
     public RoutingDecision route(Request request) {
         var names =
-                Hostnames.patternsMatching(Request.getServerName(request).toLowerCase(Locale.ROOT));
+                HostnameMatcher.patternsMatching(
+                        Request.getServerName(request).toLowerCase(Locale.ROOT));
         for (var listener : names) {
             var routes = listeners.get(listener);
             if (routes != null) {

@@ -5,14 +5,14 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.gateway.GatewayApiInformers;
-import dev.kaptan.client.gateway.GatewayService;
+import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.http.EndpointBalancer;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.NetworkPolicyCheck;
@@ -55,7 +55,7 @@ public final class GatewayProxy implements AutoCloseable {
     private final @Nullable TlsSecretCache secrets;
     private final ServiceProxy serviceProxy;
     private final NetworkPolicyCheck policyCheck;
-    private final WarningEvents warningEvents;
+    private final WarningEventReporter warningEvents;
     private final Informer<Service> services;
     private final Controller<SyncKey> controller;
     private final Runnable changed = this::enqueue;
@@ -85,7 +85,7 @@ public final class GatewayProxy implements AutoCloseable {
         this.secrets = secrets;
         this.serviceProxy = serviceProxy;
         this.policyCheck = policyCheck;
-        this.warningEvents = new WarningEvents(events::warning, InstantSource.system());
+        this.warningEvents = new WarningEventReporter(events::warning, InstantSource.system());
         this.services = informers.of(Service.class);
         this.controller = controllers.controller("gateway_proxy", 1, syncKey -> sync());
     }
@@ -94,7 +94,7 @@ public final class GatewayProxy implements AutoCloseable {
     public void start() {
         services.handle(
                 InformerEventHandler.onAny(service -> {
-                    if (GatewayService.ownerOf(service) != null) {
+                    if (GatewayServiceMetadata.ownerOf(service) != null) {
                         enqueue();
                     }
                 }));
@@ -111,7 +111,7 @@ public final class GatewayProxy implements AutoCloseable {
         }
         var owned = new HashSet<String>();
         for (var service : services.store().list()) {
-            var owner = GatewayService.ownerOf(service);
+            var owner = GatewayServiceMetadata.ownerOf(service);
             if (owner != null) {
                 owned.add(owner);
             }
@@ -120,23 +120,23 @@ public final class GatewayProxy implements AutoCloseable {
             stop();
             return ReconcileResult.done();
         }
-        var known = watch();
-        if (!known.synced()) {
+        var gatewayInformers = watch();
+        if (!gatewayInformers.synced()) {
             return ReconcileResult.retry(); // indefinitely, if the CRDs were deleted
         }
-        serve(known, owned);
+        serve(gatewayInformers, owned);
         return secrets == null || secrets.synced()
                 ? ReconcileResult.done()
                 : ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
     }
 
     private GatewayApiInformers watch() {
-        var known = objects;
-        if (known == null) {
-            known = new GatewayApiInformers(clusterInformers.get(), informers, changed);
-            objects = known;
+        var gatewayInformers = objects;
+        if (gatewayInformers == null) {
+            gatewayInformers = new GatewayApiInformers(clusterInformers.get(), informers, changed);
+            objects = gatewayInformers;
         }
-        return known;
+        return gatewayInformers;
     }
 
     /**
@@ -144,15 +144,15 @@ public final class GatewayProxy implements AutoCloseable {
      *
      * @param owned the UIDs of the Gateways that have a Service
      */
-    private void serve(GatewayApiInformers known, Set<String> owned) {
-        var references = known.references();
+    private void serve(GatewayApiInformers gatewayInformers, Set<String> owned) {
+        var references = gatewayInformers.references();
         var routes =
-                known.routes().stream()
+                gatewayInformers.routes().stream()
                         .map(each -> ResolvedRoute.of(each, references))
                         .sorted(GatewayPortRouter.BY_AGE)
                         .toList();
         var plans = new HashMap<String, ResolvedGateway>();
-        for (var gateway : known.gateways()) {
+        for (var gateway : gatewayInformers.gateways()) {
             if (owned.contains(gateway.getMetadata().getUid())) {
                 plans.put(gateway.getMetadata().getUid(), ResolvedGateway.of(gateway, references));
             }
@@ -185,7 +185,7 @@ public final class GatewayProxy implements AutoCloseable {
                             uid,
                             absent ->
                                     new GatewayListeners(
-                                            GatewayService.keyOf(plan.gateway()),
+                                            GatewayServiceMetadata.keyOf(plan.gateway()),
                                             now.server(),
                                             serviceProxy))
                     .update(contents);

@@ -80,7 +80,7 @@ final class ProxyExchange {
                         .method(request.getMethod())
                         .version(HttpVersion.HTTP_1_1)
                         .headers(headers ->
-                                ProxiedHeaders.copyRequestHeaders(request, headers, forward))
+                                ProxyHeaderCopier.copyRequestHeaders(request, headers, forward))
                         .timeout(timeout(), TimeUnit.MILLISECONDS)
                         .onResponseContentSource(this::onResponse);
         if (!tried.isEmpty()) {
@@ -163,7 +163,7 @@ final class ProxyExchange {
     private void onResponse(org.eclipse.jetty.client.Response reply, Content.Source body) {
         responded.set(true);
         response.setStatus(reply.getStatus());
-        ProxiedHeaders.copy(reply.getHeaders(), response.getHeaders());
+        ProxyHeaderCopier.copy(reply.getHeaders(), response.getHeaders());
         forward.responseHeaders().accept(response.getHeaders());
         Content.copy(body, response, callback);
     }
@@ -196,7 +196,7 @@ final class ProxyExchange {
     }
 
     private void writeError(Throwable failure) {
-        if (failure instanceof BodyTimeoutRequest.BodyTimeoutException silence) {
+        if (failure instanceof BodyTimeoutRequest.BodyTimeoutException bodyTimeout) {
             // The rest of the body may still arrive, so this connection cannot be reused.
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
             Response.writeError(
@@ -204,7 +204,7 @@ final class ProxyExchange {
                     response,
                     callback,
                     HttpStatus.REQUEST_TIMEOUT_408,
-                    silence.getMessage());
+                    bodyTimeout.getMessage());
             return;
         }
         boolean late = failure instanceof TimeoutException;

@@ -61,7 +61,7 @@ final class ReverseProxy extends Handler.Abstract {
                 callback.succeeded();
             }
             case RoutingDecision.Forward forward -> {
-                if (ProxiedHeaders.upgradeProtocol(request).isEmpty()) {
+                if (ProxyHeaderCopier.upgradeProtocol(request).isEmpty()) {
                     var timed = new BodyTimeoutRequest(request, bodyTimeout);
                     new ProxyExchange(
                                     client,

@@ -85,9 +85,9 @@ final class UpgradeExchange implements TunnelConnection.Backend {
 
     private void send() throws IOException {
         var headers = HttpFields.build();
-        ProxiedHeaders.copyRequestHeaders(request, headers, forward);
+        ProxyHeaderCopier.copyRequestHeaders(request, headers, forward);
         headers.put(HttpHeader.CONNECTION, "Upgrade");
-        headers.put(HttpHeader.UPGRADE, ProxiedHeaders.upgradeProtocol(request));
+        headers.put(HttpHeader.UPGRADE, ProxyHeaderCopier.upgradeProtocol(request));
         var head =
                 "%s %s HTTP/1.1\r\n%s"
                         .formatted(

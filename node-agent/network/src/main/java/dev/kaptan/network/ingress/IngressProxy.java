@@ -8,10 +8,10 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.http.EndpointBalancer;
 import dev.kaptan.network.http.HttpProxyServer;
-import dev.kaptan.network.http.LocalhostPorts;
+import dev.kaptan.network.http.LocalhostPortChecker;
 import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.TlsSecretCache;
@@ -58,7 +58,7 @@ public final class IngressProxy implements AutoCloseable {
 
     private final SharedInformers informers;
     private final IngressCertificates certificates;
-    private final WarningEvents warningEvents;
+    private final WarningEventReporter warningEvents;
     private final ServiceProxy serviceProxy;
     private final NetworkPolicyCheck policyCheck;
     private final Informer<Ingress> ingresses;
@@ -92,7 +92,7 @@ public final class IngressProxy implements AutoCloseable {
             ServiceProxy serviceProxy,
             NetworkPolicyCheck policyCheck) {
         this.informers = informers;
-        this.warningEvents = new WarningEvents(events::warning, InstantSource.system());
+        this.warningEvents = new WarningEventReporter(events::warning, InstantSource.system());
         this.serviceProxy = serviceProxy;
         this.policyCheck = policyCheck;
         this.ingresses = informers.of(Ingress.class);
@@ -141,12 +141,12 @@ public final class IngressProxy implements AutoCloseable {
                 (ingress, message) -> warningEvents.add(ingress, "BadCertificate", message));
         reportConflicts(owners);
         validateBackends(served, watches.services().store()::get);
-        boolean doubts = warningEvents.endSync();
+        boolean hasWarnings = warningEvents.endSync();
         if (!certificates.synced()) {
             return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
-        return doubts
-                ? ReconcileResult.requeueAfter(WarningEvents.GRACE_PERIOD)
+        return hasWarnings
+                ? ReconcileResult.requeueAfter(WarningEventReporter.GRACE_PERIOD)
                 : ReconcileResult.done();
     }
 
@@ -229,7 +229,7 @@ public final class IngressProxy implements AutoCloseable {
                         request -> routes.find(request),
                         new SniKeyManager(certificates::identities, IngressRouter::hosts));
         var ports = Map.of(80, http, 443, https);
-        var addresses = LocalhostPorts.addresses(ports.keySet());
+        var addresses = LocalhostPortChecker.addresses(ports.keySet());
         serviceProxy.serve(SERVICE, new HostProxyEndpoint(ports, addresses));
         LOG.info(
                 addresses.isEmpty()

@@ -5,10 +5,10 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
+import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.ProxySettings;
-import dev.kaptan.network.proxy.RuleClaim;
-import dev.kaptan.network.proxy.RuleSource;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * Watches the cluster's NetworkPolicies and supplies their rules. Pods and namespaces are watched
  * only while a policy exists.
  */
-public final class NetworkPolicyRuleSource implements RuleSource {
+public final class NetworkPolicyRuleSource implements NftRuleSource {
 
     private static final WatchedResource<Pod> PODS = WatchedResource.of(Pod.class);
     private static final WatchedResource<Namespace> NAMESPACES =
@@ -52,7 +52,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
     private final Supplier<SharedInformers> clusterInformers;
     private final Set<String> nodes;
     private final List<String> dnsAddresses;
-    private final WarningEvents.WarningSink warnings;
+    private final WarningEventReporter.WarningSink warnings;
     private final InstantSource clock;
     private final Informer<NetworkPolicy> policies;
     private final Map<ObjectKey, @Nullable ParsedNetworkPolicy> changedPolicies = new HashMap<>();
@@ -77,7 +77,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
             SharedInformers informers,
             Supplier<SharedInformers> clusterInformers,
             ProxySettings settings,
-            WarningEvents.WarningSink warnings,
+            WarningEventReporter.WarningSink warnings,
             InstantSource clock) {
         this.clusterInformers = clusterInformers;
         this.nodes = settings.nodes();
@@ -223,7 +223,7 @@ public final class NetworkPolicyRuleSource implements RuleSource {
     }
 
     @Override
-    public synchronized Map<String, List<RuleClaim>> drainChanges() {
+    public synchronized Map<String, List<NftElementClaim>> drainChanges() {
         var watched = policyInformers;
         if (watched == null || !watched.synced()) {
             return Map.of();

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.Objects.requireNonNullElseGet;
 
 import dev.kaptan.client.meta.LabelSelectors;
-import dev.kaptan.network.policy.IntervalSet.Range;
+import dev.kaptan.network.policy.NftIntervalSet.Range;
 import dev.kaptan.network.policy.PolicyRule.RulePeer;
 import dev.kaptan.network.policy.PolicyRule.RulePort;
 import dev.kaptan.network.proxy.Ipv4Addresses;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param allowed the rules for each direction that it isolates
  */
 record ParsedNetworkPolicy(
-        String namespace, LabelSelector pods, Map<Direction, List<PolicyRule>> allowed) {
+        String namespace, LabelSelector pods, Map<TrafficDirection, List<PolicyRule>> allowed) {
 
     private static final LabelSelector ALL = new LabelSelector();
     private static final Range ALL_PORTS = new Range(0, 65_535);
@@ -57,7 +57,7 @@ record ParsedNetworkPolicy(
         var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
         var pods = validated(spec.getPodSelector());
         var rules = rules(spec);
-        var allowed = new EnumMap<Direction, List<PolicyRule>>(Direction.class);
+        var allowed = new EnumMap<TrafficDirection, List<PolicyRule>>(TrafficDirection.class);
         try {
             requireWithinLimits(rules.values().stream().flatMap(List::stream).toList());
             rules.forEach((direction, some) ->
@@ -78,19 +78,19 @@ record ParsedNetworkPolicy(
     }
 
     /** Returns the rules for each direction that the policy isolates. */
-    private static Map<Direction, List<SpecRule>> rules(NetworkPolicySpec spec) {
-        var rules = new EnumMap<Direction, List<SpecRule>>(Direction.class);
+    private static Map<TrafficDirection, List<SpecRule>> rules(NetworkPolicySpec spec) {
+        var rules = new EnumMap<TrafficDirection, List<SpecRule>>(TrafficDirection.class);
         var types = requireNonNullElse(spec.getPolicyTypes(), List.<String>of());
         if (types.isEmpty() || types.contains("Ingress")) {
             rules.put(
-                    Direction.ARRIVING,
+                    TrafficDirection.INGRESS,
                     spec.getIngress().stream()
                             .map(rule -> new SpecRule(rule.getFrom(), rule.getPorts()))
                             .toList());
         }
         if (types.isEmpty() ? !spec.getEgress().isEmpty() : types.contains("Egress")) {
             rules.put(
-                    Direction.LEAVING,
+                    TrafficDirection.EGRESS,
                     spec.getEgress().stream()
                             .map(rule -> new SpecRule(rule.getTo(), rule.getPorts()))
                             .toList());
@@ -118,13 +118,13 @@ record ParsedNetworkPolicy(
 
     private static List<RulePeer> peers(String namespace, List<NetworkPolicyPeer> peers) {
         var ranges = new ArrayList<Range>();
-        var selectors = new ArrayList<PodSet.PeerSelector>();
+        var selectors = new ArrayList<NftPodSet.PeerSelector>();
         for (var peer : peers) {
             var block = peer.getIpBlock();
             var namespaces = peer.getNamespaceSelector();
             if (block == null) {
                 selectors.add(
-                        new PodSet.PeerSelector(
+                        new NftPodSet.PeerSelector(
                                 namespaces == null ? null : validated(namespaces),
                                 validated(peer.getPodSelector())));
             } else {
@@ -134,10 +134,10 @@ record ParsedNetworkPolicy(
         }
         var merged = new ArrayList<RulePeer>();
         if (!selectors.isEmpty()) {
-            merged.add(new RulePeer.PodPeer(PodSet.SelectorSet.of(namespace, selectors)));
+            merged.add(new RulePeer.PodPeer(NftPodSet.SelectorSet.of(namespace, selectors)));
         }
         if (!ranges.isEmpty()) {
-            merged.add(new RulePeer.IpBlockPeer(IntervalSet.ofAddresses(ranges)));
+            merged.add(new RulePeer.IpBlockPeer(NftIntervalSet.ofAddresses(ranges)));
         }
         return merged;
     }
@@ -154,7 +154,7 @@ record ParsedNetworkPolicy(
             var protocol = requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
             var desired = port.getPort();
             if (desired != null && desired.getStrVal() != null) {
-                names.add(PodSet.NamedPortSet.key(protocol, desired.getStrVal()));
+                names.add(NftPodSet.NamedPortSet.key(protocol, desired.getStrVal()));
             } else {
                 numbers.computeIfAbsent(protocol, _ -> new ArrayList<>())
                         .add(
@@ -168,9 +168,9 @@ record ParsedNetworkPolicy(
         }
         var merged = new ArrayList<RulePort>();
         numbers.forEach((protocol, ranges) ->
-                merged.add(new RulePort.NumericPorts(protocol, IntervalSet.ofPorts(ranges))));
+                merged.add(new RulePort.NumericPorts(protocol, NftIntervalSet.ofPorts(ranges))));
         if (!names.isEmpty()) {
-            merged.add(new RulePort.NamedPorts(PodSet.NamedPortSet.of(names)));
+            merged.add(new RulePort.NamedPorts(NftPodSet.NamedPortSet.of(names)));
         }
         return merged;
     }
@@ -193,7 +193,7 @@ record ParsedNetworkPolicy(
         return pod.namespace().equals(namespace) && LabelSelectors.matches(pods, pod.labels());
     }
 
-    Stream<PodSet> groups() {
+    Stream<NftPodSet> groups() {
         return allowed.values().stream().flatMap(List::stream).flatMap(PolicyRule::groups);
     }
 }

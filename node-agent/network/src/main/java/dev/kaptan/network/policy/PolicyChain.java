@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record PolicyChain(List<String> rules, List<PolicyRule> policyRules, String name)
         implements NftChain {
 
-    static PolicyChain of(Direction direction, List<PolicyRule> policyRules) {
+    static PolicyChain of(TrafficDirection direction, List<PolicyRule> policyRules) {
         var passing =
                 policyRules.stream()
                         .flatMap(policyRule -> policyRule.matches(direction).stream())
@@ -23,7 +23,7 @@ record PolicyChain(List<String> rules, List<PolicyRule> policyRules, String name
                         .distinct()
                         .sorted()
                         .toList();
-        var name = direction.map() + "_" + PodSet.hash(String.join("\n", passing));
+        var name = direction.map() + "_" + NftPodSet.hash(String.join("\n", passing));
         var rules = Stream.concat(passing.stream(), Stream.of("drop")).toList();
         return new PolicyChain(rules, policyRules, name);
     }

@@ -2,8 +2,8 @@ package dev.kaptan.network.policy;
 
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.proxy.NftElement;
+import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftObject;
-import dev.kaptan.network.proxy.RuleClaim;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +38,14 @@ final class PolicyPlanner {
      */
     private final Map<String, TreeMap<String, ParsedNetworkPolicy>> policies = new HashMap<>();
 
-    private final Map<PodSet, Integer> groups = new LinkedHashMap<>();
-    private final Map<String, Set<PodSet>> singleNamespaceSets = new HashMap<>();
-    private final Set<PodSet> multiNamespaceSets = new HashSet<>();
+    private final Map<NftPodSet, Integer> groups = new LinkedHashMap<>();
+    private final Map<String, Set<NftPodSet>> singleNamespaceSets = new HashMap<>();
+    private final Set<NftPodSet> multiNamespaceSets = new HashSet<>();
 
     /** The current set memberships, each as a set name and a Pod key. */
     private final Set<String> members = new HashSet<>();
 
-    private Map<String, List<RuleClaim>> changes = new HashMap<>();
+    private Map<String, List<NftElementClaim>> changes = new HashMap<>();
 
     /**
      * @param dnsAddresses the addresses under which an {@code ipBlock} can match the host's DNS
@@ -56,7 +56,7 @@ final class PolicyPlanner {
     }
 
     /** Returns the changes since the last call. */
-    Map<String, List<RuleClaim>> drainChanges() {
+    Map<String, List<NftElementClaim>> drainChanges() {
         var all = changes;
         changes = new HashMap<>();
         return all;
@@ -141,7 +141,7 @@ final class PolicyPlanner {
                 "policies",
                 open
                         ? List.of()
-                        : List.of(new RuleClaim("policies", List.of(), Set.of(BASE_CHAINS))));
+                        : List.of(new NftElementClaim("policies", List.of(), Set.of(BASE_CHAINS))));
     }
 
     private static boolean selects(@Nullable ParsedNetworkPolicy policy, PolicyPod pod) {
@@ -152,7 +152,7 @@ final class PolicyPlanner {
         return pods.getOrDefault(namespace, Map.of());
     }
 
-    private void retain(PodSet podSet) {
+    private void retain(NftPodSet podSet) {
         if (groups.merge(podSet, 1, Integer::sum) == 1) {
             indexFor(podSet).add(podSet);
             candidates(podSet)
@@ -161,7 +161,7 @@ final class PolicyPlanner {
         }
     }
 
-    private void release(PodSet podSet) {
+    private void release(NftPodSet podSet) {
         if (groups.merge(podSet, -1, Integer::sum) == 0) {
             groups.remove(podSet);
             indexFor(podSet).remove(podSet);
@@ -171,21 +171,21 @@ final class PolicyPlanner {
         }
     }
 
-    private Set<PodSet> indexFor(PodSet podSet) {
+    private Set<NftPodSet> indexFor(NftPodSet podSet) {
         var namespace = podSet.namespace();
         return namespace == null
                 ? multiNamespaceSets
                 : singleNamespaceSets.computeIfAbsent(namespace, absent -> new HashSet<>());
     }
 
-    private Collection<Map<ObjectKey, PolicyPod>> candidates(PodSet podSet) {
+    private Collection<Map<ObjectKey, PolicyPod>> candidates(NftPodSet podSet) {
         var namespace = podSet.namespace();
         return namespace == null ? pods.values() : List.of(podsOf(namespace));
     }
 
-    private void updateMembership(PodSet podSet, ObjectKey key, @Nullable PolicyPod pod) {
+    private void updateMembership(NftPodSet podSet, ObjectKey key, @Nullable PolicyPod pod) {
         var owner = podSet.name() + " " + key;
-        var claims = pod == null ? List.<RuleClaim>of() : podSet.claims(pod, labelsOf(pod));
+        var claims = pod == null ? List.<NftElementClaim>of() : podSet.claims(pod, labelsOf(pod));
         if (!claims.isEmpty()) {
             members.add(owner);
             changes.put(owner, claims);
@@ -200,9 +200,9 @@ final class PolicyPlanner {
 
     /** Adds a map element for each direction in which a policy isolates the Pod. */
     private void planPodRules(ObjectKey key, @Nullable PolicyPod pod) {
-        var claims = new ArrayList<RuleClaim>();
+        var claims = new ArrayList<NftElementClaim>();
         if (pod != null && pod.local()) {
-            for (var direction : Direction.values()) {
+            for (var direction : TrafficDirection.values()) {
                 var isolating = isolatingPolicies(direction, pod);
                 if (!isolating.isEmpty()) {
                     claims.add(planPodRules(direction, pod, isolating));
@@ -212,8 +212,8 @@ final class PolicyPlanner {
         changes.put("pod " + key, claims);
     }
 
-    private RuleClaim planPodRules(
-            Direction direction, PolicyPod pod, List<ParsedNetworkPolicy> isolating) {
+    private NftElementClaim planPodRules(
+            TrafficDirection direction, PolicyPod pod, List<ParsedNetworkPolicy> isolating) {
         var allowed =
                 isolating.stream()
                         .flatMap(policy ->
@@ -226,10 +226,10 @@ final class PolicyPlanner {
         allowed.stream().flatMap(PolicyRule::structures).forEach(needed::add);
         var elements = new ArrayList<NftElement>();
         elements.add(new NftElement(direction.map(), pod.address(), "goto " + policyChain.name()));
-        if (direction == Direction.LEAVING) {
+        if (direction == TrafficDirection.EGRESS) {
             elements.addAll(hostServers(pod, allowed));
         }
-        return new RuleClaim(direction.map() + " " + pod.address(), elements, needed);
+        return new NftElementClaim(direction.map() + " " + pod.address(), elements, needed);
     }
 
     /**
@@ -256,7 +256,7 @@ final class PolicyPlanner {
         return elements;
     }
 
-    private List<ParsedNetworkPolicy> isolatingPolicies(Direction direction, PolicyPod pod) {
+    private List<ParsedNetworkPolicy> isolatingPolicies(TrafficDirection direction, PolicyPod pod) {
         var all = policies.get(pod.namespace());
         return all == null
                 ? List.of()
@@ -275,13 +275,13 @@ final class PolicyPlanner {
         var to = byAddress.get(server);
         return client.equals(server)
                 || (allows(
-                                Direction.LEAVING,
+                                TrafficDirection.EGRESS,
                                 from,
                                 each ->
                                         each.hasPort(to, "tcp", port)
                                                 && each.hasPeer(server, to, labelsOf(to)))
                         && allows(
-                                Direction.ARRIVING,
+                                TrafficDirection.INGRESS,
                                 to,
                                 each ->
                                         each.hasPort(to, "tcp", port)
@@ -289,7 +289,7 @@ final class PolicyPlanner {
     }
 
     private boolean allows(
-            Direction direction, @Nullable PolicyPod pod, Predicate<PolicyRule> matches) {
+            TrafficDirection direction, @Nullable PolicyPod pod, Predicate<PolicyRule> matches) {
         var isolating =
                 pod == null ? List.<ParsedNetworkPolicy>of() : isolatingPolicies(direction, pod);
         return isolating.isEmpty()

@@ -28,9 +28,9 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
 
         record AnyPeer() implements RulePeer {}
 
-        record PodPeer(PodSet.SelectorSet group) implements RulePeer {}
+        record PodPeer(NftPodSet.SelectorSet group) implements RulePeer {}
 
-        record IpBlockPeer(IntervalSet addresses) implements RulePeer {}
+        record IpBlockPeer(NftIntervalSet addresses) implements RulePeer {}
     }
 
     /** The destination port, for both ingress and egress. */
@@ -41,14 +41,14 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
          *
          * @param protocol in lowercase
          */
-        record NumericPorts(String protocol, IntervalSet numbers) implements RulePort {}
+        record NumericPorts(String protocol, NftIntervalSet numbers) implements RulePort {}
 
-        record NamedPorts(PodSet.NamedPortSet group) implements RulePort {}
+        record NamedPorts(NftPodSet.NamedPortSet group) implements RulePort {}
     }
 
     /** Returns the sets whose elements depend on Pods. */
-    Stream<PodSet> groups() {
-        return structures().filter(PodSet.class::isInstance).map(PodSet.class::cast);
+    Stream<NftPodSet> groups() {
+        return structures().filter(NftPodSet.class::isInstance).map(NftPodSet.class::cast);
     }
 
     /** Returns all sets that {@link #matches} refers to. */
@@ -85,7 +85,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
                                     pod != null && podSet.has(pod, namespaceLabels);
                             case RulePeer.IpBlockPeer(var addresses) ->
                                     Ipv4Addresses.isAddress(address)
-                                            && addresses.contains(IntervalSet.number(address));
+                                            && addresses.contains(NftIntervalSet.number(address));
                         });
     }
 
@@ -112,7 +112,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
     }
 
     /** Returns the nftables match expressions, without a verdict. */
-    List<String> matches(Direction direction) {
+    List<String> matches(TrafficDirection direction) {
         var anyPort =
                 ports.isEmpty() ? List.of("") : ports.stream().map(PolicyRule::matches).toList();
         return peers.stream()
@@ -120,7 +120,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
                 .toList();
     }
 
-    private static String matches(RulePeer peer, Direction direction) {
+    private static String matches(RulePeer peer, TrafficDirection direction) {
         return switch (peer) {
             case RulePeer.AnyPeer() -> "";
             case RulePeer.PodPeer(var podSet) ->

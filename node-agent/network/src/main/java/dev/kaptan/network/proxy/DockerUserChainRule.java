@@ -15,7 +15,7 @@ public final class DockerUserChainRule {
     private static final Logger LOG = LoggerFactory.getLogger(DockerUserChainRule.class);
     private static final String CHAIN = "DOCKER-USER";
 
-    private final HostAccess host;
+    private final PrivilegedHostAccess host;
     private final List<String> rule;
 
     /**
@@ -24,14 +24,15 @@ public final class DockerUserChainRule {
      * @param comment distinguishes the rules of clusters on the same host
      * @param packets the {@code iptables} options that match the packets to accept
      */
-    public DockerUserChainRule(HostAccess host, String comment, List<String> packets) {
+    public DockerUserChainRule(PrivilegedHostAccess host, String comment, List<String> packets) {
         this.host = host;
         this.rule = new ArrayList<>(packets);
         rule.addAll(List.of("-m", "comment", "--comment", comment, "-j", "ACCEPT"));
     }
 
     /** Returns the rule that accepts Service traffic. */
-    static DockerUserChainRule ofServices(HostAccess host, String table, String podNetwork) {
+    static DockerUserChainRule ofServices(
+            PrivilegedHostAccess host, String table, String podNetwork) {
         return new DockerUserChainRule(
                 host, table, List.of("-d", podNetwork, "-m", "conntrack", "--ctstate", "DNAT"));
     }

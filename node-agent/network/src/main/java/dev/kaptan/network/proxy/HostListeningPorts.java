@@ -112,7 +112,9 @@ final class HostListeningPorts {
     }
 
     /** Returns the claims that exempt these sockets from Service rules. */
-    static List<RuleClaim> claims(Set<String> listening) {
-        return listening.stream().map(key -> RuleClaim.shared(NftElement.of(SET, key))).toList();
+    static List<NftElementClaim> claims(Set<String> listening) {
+        return listening.stream()
+                .map(key -> NftElementClaim.shared(NftElement.of(SET, key)))
+                .toList();
     }
 }

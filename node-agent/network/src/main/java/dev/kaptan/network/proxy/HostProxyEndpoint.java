@@ -19,10 +19,10 @@ public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addres
     }
 
     /** Returns claims that mark its ports as a proxy that enforces NetworkPolicies itself. */
-    List<RuleClaim> claims(String bridgeAddress) {
+    List<NftElementClaim> claims(String bridgeAddress) {
         return ports.values().stream()
                 .map(port ->
-                        RuleClaim.shared(
+                        NftElementClaim.shared(
                                 NftElement.of("http_proxies", bridgeAddress + " . tcp . " + port)))
                 .toList();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The addresses of this host's network interfaces. */
-final class InterfaceAddresses implements PodBridge.HostAddresses {
+final class InterfaceAddresses implements PodBridgeConfigurer.HostAddresses {
 
     @Override
     public Set<String> within(String range) throws IOException {

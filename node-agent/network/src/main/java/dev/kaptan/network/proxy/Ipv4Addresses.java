@@ -1,6 +1,6 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.nio.ByteOrder;
@@ -38,7 +38,7 @@ public final class Ipv4Addresses {
 
     /** Returns whether a CIDR contains an address. */
     public static boolean isWithin(String address, String range) {
-        return Ipv4Cidr.parse(range).contains(Ipv4.parse(address));
+        return Ipv4Cidr.parse(range).contains(Ipv4Address.parse(address));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class Ipv4Addresses {
 
     /** Converts an address to a number, with the first octet in the highest bits. */
     public static int number(String address) {
-        return Ipv4.parse(address).bits();
+        return Ipv4Address.parse(address).bits();
     }
 
     /**
@@ -83,7 +83,7 @@ public final class Ipv4Addresses {
 
     /** Formats the lowest 32 bits as a dotted-decimal address. */
     public static String text(long address) {
-        return new Ipv4((int) address).toString();
+        return new Ipv4Address((int) address).toString();
     }
 
     /**

@@ -121,7 +121,7 @@ final class NftScriptWriter {
                                 + settings.table()
                                 + " {\n"
                                 + sets()
-                                + new BaseChains(settings).text()
+                                + new NftBaseChains(settings).text()
                                 + "}\n");
         var dns = settings.dns();
         if (dns != null) {

@@ -20,7 +20,7 @@ public record PodHostPort(
         int podPort) {
 
     /** Returns the nftables claims for this host port; none for IPv6 addresses. */
-    List<RuleClaim> claims() {
+    List<NftElementClaim> claims() {
         boolean everywhere = hostAddress == null || hostAddress.equals("0.0.0.0");
         if (!Ipv4Addresses.isAddress(podAddress)
                 || (hostAddress != null && !Ipv4Addresses.isAddress(hostAddress))) {
@@ -32,7 +32,8 @@ public record PodHostPort(
                         (everywhere ? "" : hostAddress + " . ") + protocol + " . " + hostPort,
                         podAddress + " . " + podPort);
         return List.of(
-                new RuleClaim(element.set() + " " + element.key(), List.of(element), Set.of()),
-                RuleClaim.shared(NftElement.of("hairpin", podAddress + " . " + podAddress)));
+                new NftElementClaim(
+                        element.set() + " " + element.key(), List.of(element), Set.of()),
+                NftElementClaim.shared(NftElement.of("hairpin", podAddress + " . " + podAddress)));
     }
 }

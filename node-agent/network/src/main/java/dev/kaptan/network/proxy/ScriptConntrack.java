@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends the netlink messages of {@link NetlinkConntrack} through Perl or Python on the host,
- * because a rootless agent can reach the kernel only through its {@link HostAccess}. Nearly every
- * distribution has one of the two.
+ * because a rootless agent can reach the kernel only through its {@link PrivilegedHostAccess}.
+ * Nearly every distribution has one of the two.
  */
 public final class ScriptConntrack implements Conntrack {
 
@@ -34,10 +34,10 @@ public final class ScriptConntrack implements Conntrack {
                     + " sys.exit(any(s.send(bytes.fromhex(m)) and any(s.recv(1024)[16:20])"
                     + " for m in sys.argv[1:]))";
 
-    private final HostAccess host;
+    private final PrivilegedHostAccess host;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    public ScriptConntrack(HostAccess host) {
+    public ScriptConntrack(PrivilegedHostAccess host) {
         this.host = host;
     }
 

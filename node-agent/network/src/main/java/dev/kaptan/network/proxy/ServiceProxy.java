@@ -9,7 +9,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -50,8 +50,8 @@ public final class ServiceProxy implements AutoCloseable {
     private static final Duration WRITE_WAIT_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * The interval between syncs when nothing changes. {@link TableProbe} detects a removed table
-     * sooner.
+     * The interval between syncs when nothing changes. {@link NftTableProbe} detects a removed
+     * table sooner.
      */
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
@@ -61,20 +61,20 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private final ProxySettings settings;
-    private final RuleSyncer rules;
-    private final PodBridge bridge;
+    private final NftTableSyncer rules;
+    private final PodBridgeConfigurer bridge;
     private final DockerUserChainRule firewall;
-    private final ServiceCidrRoutes routes;
+    private final ServiceCidrRouteInstaller routes;
     private final ServicePortReader ports;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final Controller<SyncKey> controller;
     private final Set<ObjectKey> changed = new HashSet<>();
-    private final Map<String, List<RuleClaim>> changedHostPorts = new ConcurrentHashMap<>();
-    private final RuleSource extraRules;
+    private final Map<String, List<NftElementClaim>> changedHostPorts = new ConcurrentHashMap<>();
+    private final NftRuleSource extraRules;
     private final ServiceHealthServer health;
     private final HostListeningPorts listeningPorts = new HostListeningPorts();
-    private final ServiceAddressWarnings addressWarnings;
+    private final ServiceAddressWarningReporter addressWarnings;
     private final SyncBarrier syncs = new SyncBarrier();
     private final Timer writes;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
@@ -91,13 +91,13 @@ public final class ServiceProxy implements AutoCloseable {
             ProxySettings settings,
             SharedInformers informers,
             ControllerFactory controllers,
-            RuleSyncer rules,
-            PodBridge bridge,
+            NftTableSyncer rules,
+            PodBridgeConfigurer bridge,
             DockerUserChainRule firewall,
-            RuleSource extraRules,
+            NftRuleSource extraRules,
             Supplier<String> zone,
-            ServiceCidrRoutes routes,
-            WarningEvents warningEvents) {
+            ServiceCidrRouteInstaller routes,
+            WarningEventReporter warningEvents) {
         this.settings = settings;
         this.rules = rules;
         this.health = new ServiceHealthServer(settings::acceptsAt);
@@ -109,7 +109,7 @@ public final class ServiceProxy implements AutoCloseable {
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
         this.addressWarnings =
-                new ServiceAddressWarnings(
+                new ServiceAddressWarningReporter(
                         warningEvents, (namespace, name) -> services.store().get(namespace, name));
         this.controller = controllers.controller("service_proxy", 1, syncKey -> syncRules());
         this.writes = ProxyMetrics.syncDuration(controllers.meters());
@@ -125,24 +125,24 @@ public final class ServiceProxy implements AutoCloseable {
      * @param warningEvents reports the addresses that Services do not get
      */
     public static ServiceProxy on(
-            HostAccess host,
+            PrivilegedHostAccess host,
             Conntrack flows,
             ProxySettings settings,
             SharedInformers informers,
             ControllerFactory controllers,
-            RuleSource extraRules,
+            NftRuleSource extraRules,
             Supplier<String> zone,
-            WarningEvents warningEvents) {
+            WarningEventReporter warningEvents) {
         return new ServiceProxy(
                 settings,
                 informers,
                 controllers,
-                new RuleSyncer(new NftScriptWriter(settings), host, flows),
-                new PodBridge(new InterfaceAddresses(), host),
+                new NftTableSyncer(new NftScriptWriter(settings), host, flows),
+                new PodBridgeConfigurer(new InterfaceAddresses(), host),
                 DockerUserChainRule.ofServices(host, settings.table(), settings.podNetwork()),
                 extraRules,
                 zone,
-                new ServiceCidrRoutes(host, settings.networks()),
+                new ServiceCidrRouteInstaller(host, settings.networks()),
                 warningEvents);
     }
 
@@ -153,9 +153,12 @@ public final class ServiceProxy implements AutoCloseable {
      * @throws IOException if {@code nft} is missing or fails
      */
     public static void remove(
-            HostAccess host, String table, String podNetwork, List<String> serviceNetworks)
+            PrivilegedHostAccess host,
+            String table,
+            String podNetwork,
+            List<String> serviceNetworks)
             throws IOException, InterruptedException {
-        new ServiceCidrRoutes(host, serviceNetworks).remove();
+        new ServiceCidrRouteInstaller(host, serviceNetworks).remove();
         DockerUserChainRule.ofServices(host, table, podNetwork).remove();
         host.runNft(NftScriptWriter.remove(table));
     }
@@ -328,7 +331,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** Returns a Service's claims, or logs the error and returns none if the Service is invalid. */
-    private List<RuleClaim> claimsOrNone(ObjectKey service) {
+    private List<NftElementClaim> claimsOrNone(ObjectKey service) {
         try {
             return claims(service);
         } catch (RuntimeException e) {
@@ -337,7 +340,7 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    private List<RuleClaim> claims(ObjectKey key) {
+    private List<NftElementClaim> claims(ObjectKey key) {
         var service = services.store().get(key);
         addressWarnings.setRejectedAddresses(
                 key, service == null ? List.of() : ports.rejectedExternalIps(service));
@@ -363,9 +366,10 @@ public final class ServiceProxy implements AutoCloseable {
         var created = requireNonNullElse(service.getMetadata().getCreationTimestamp(), "");
         var kept =
                 key.equals(ServicePortReader.KUBERNETES_SERVICE)
-                        ? ServiceRules.reserveEndpoints(all)
-                        : List.<RuleClaim>of();
-        return Stream.of(ServiceRules.of(all), kept, ports.server(key).claims(bridgeAddress()))
+                        ? ServiceRulePlanner.reserveEndpoints(all)
+                        : List.<NftElementClaim>of();
+        return Stream.of(
+                        ServiceRulePlanner.of(all), kept, ports.server(key).claims(bridgeAddress()))
                 .flatMap(List::stream)
                 .map(claim -> claim.since(created))
                 .toList();

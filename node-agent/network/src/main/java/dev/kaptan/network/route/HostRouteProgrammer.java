@@ -1,7 +1,7 @@
 package dev.kaptan.network.route;
 
 import dev.kaptan.network.proxy.DockerUserChainRule;
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ final class HostRouteProgrammer {
     private static final String NO_TUNNEL_ROUTE =
             "the iproute2 commands ip and bridge failed to add a route through the VXLAN device %s";
 
-    private final HostAccess host;
-    private final InterHostTable table;
+    private final PrivilegedHostAccess host;
+    private final InterHostNftTable table;
     private final DockerUserChainRule firewall;
     private final String device;
 
@@ -43,16 +43,17 @@ final class HostRouteProgrammer {
     /** The hosts that this process has added to the VXLAN device. */
     private Set<String> tunnelPeers = Set.of();
 
-    HostRouteProgrammer(HostAccess host, String serviceTable, String podNetwork) {
+    HostRouteProgrammer(PrivilegedHostAccess host, String serviceTable, String podNetwork) {
         this.host = host;
-        this.table = InterHostTable.forCluster(serviceTable, podNetwork);
+        this.table = InterHostNftTable.forCluster(serviceTable, podNetwork);
         this.firewall = firewall(host, table);
         this.device = VxlanTunnel.device(serviceTable);
     }
 
     /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
-    private static DockerUserChainRule firewall(HostAccess host, InterHostTable table) {
-        var marked = InterHostTable.MARK + "/" + InterHostTable.MARK;
+    private static DockerUserChainRule firewall(
+            PrivilegedHostAccess host, InterHostNftTable table) {
+        var marked = InterHostNftTable.MARK + "/" + InterHostNftTable.MARK;
         return new DockerUserChainRule(host, table.name(), List.of("-m", "mark", "--mark", marked));
     }
 
@@ -64,7 +65,7 @@ final class HostRouteProgrammer {
      */
     Map<String, String> apply(PodRoutePlan desired) throws IOException, InterruptedException {
         // A previous agent may have left routes to Nodes that have since been deleted.
-        var before = ranges == null ? ExistingPodRoutes.within(table.podNetwork()) : ranges;
+        var before = ranges == null ? ExistingPodRouteReader.within(table.podNetwork()) : ranges;
         if (!desired.isEmpty() || !before.isEmpty()) {
             host.runNft(desired.isEmpty() ? table.remove() : table.replaceScript(desired));
         }
@@ -76,25 +77,25 @@ final class HostRouteProgrammer {
         ranges = desired.ranges();
         var tunnel = desired.tunnel();
         boolean open = tunnel == null ? deleteTunnel() : ensureTunnel(tunnel, desired.tunnelled());
-        var troubles = new TreeMap<String, String>();
+        var routeErrors = new TreeMap<String, String>();
         for (var far : desired.remote().addresses().entrySet()) {
             var peer = far.getValue();
             if (!desired.tunnelled().contains(peer)) {
                 if (!route(host, "replace", far.getKey(), "via", peer)) {
-                    troubles.put(peer, NO_ROUTE);
+                    routeErrors.put(peer, NO_ROUTE);
                 }
             } else if (tunnel == null) {
-                troubles.put(peer, NO_ADDRESS);
+                routeErrors.put(peer, NO_ADDRESS);
             } else if (!open) {
-                troubles.put(peer, NO_DEVICE.formatted(device, tunnel.vni(), VxlanTunnel.PORT));
+                routeErrors.put(peer, NO_DEVICE.formatted(device, tunnel.vni(), VxlanTunnel.PORT));
             } else if (!addTunnelRoute(tunnel, peer, far.getKey())) {
-                troubles.put(peer, NO_TUNNEL_ROUTE.formatted(device));
+                routeErrors.put(peer, NO_TUNNEL_ROUTE.formatted(device));
             }
         }
         if (!desired.isEmpty()) {
             firewall.install();
         }
-        return troubles;
+        return routeErrors;
     }
 
     /** Ensures that the VXLAN device is up and removes stale peers. Returns false on failure. */
@@ -139,7 +140,8 @@ final class HostRouteProgrammer {
         return all;
     }
 
-    private static boolean route(HostAccess host, String action, String range, String... nextHop)
+    private static boolean route(
+            PrivilegedHostAccess host, String action, String range, String... nextHop)
             throws InterruptedException {
         var command = new ArrayList<>(List.of("ip", "route", action, range));
         command.addAll(List.of(nextHop));
@@ -152,9 +154,9 @@ final class HostRouteProgrammer {
      *
      * @throws IOException if {@code nft} is missing or fails
      */
-    static void remove(HostAccess host, String serviceTable, String podNetwork)
+    static void remove(PrivilegedHostAccess host, String serviceTable, String podNetwork)
             throws IOException, InterruptedException {
-        var table = InterHostTable.forCluster(serviceTable, podNetwork);
+        var table = InterHostNftTable.forCluster(serviceTable, podNetwork);
         host.run(List.of("ip", "route", "flush", "root", podNetwork, "proto", PROTOCOL));
         host.run(delete(VxlanTunnel.device(serviceTable)));
         firewall(host, table).remove();

@@ -8,7 +8,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
@@ -40,7 +40,7 @@ public final class PodRouteController implements AutoCloseable {
         ROUTES
     }
 
-    private final HostRouteProgrammer links;
+    private final HostRouteProgrammer routeProgrammer;
     private final String serviceTable;
     private final String podNetwork;
     private final Set<String> localNodes;
@@ -60,14 +60,14 @@ public final class PodRouteController implements AutoCloseable {
      * @param events reports unreachable hosts on one of this host's Nodes
      */
     public PodRouteController(
-            HostAccess host,
+            PrivilegedHostAccess host,
             String serviceTable,
             String podNetwork,
             Set<String> localNodes,
             SharedInformers informers,
             ControllerFactory controllers,
             EventRecorder events) {
-        this.links = new HostRouteProgrammer(host, serviceTable, podNetwork);
+        this.routeProgrammer = new HostRouteProgrammer(host, serviceTable, podNetwork);
         this.serviceTable = serviceTable;
         this.podNetwork = podNetwork;
         this.localNodes = Set.copyOf(localNodes);
@@ -99,7 +99,7 @@ public final class PodRouteController implements AutoCloseable {
         var remote = RemotePodCidrs.of(all, localNodes, podNetwork);
         var local = RemotePodCidrs.localEntry(all, localNodes, podNetwork);
         var desired = remote.equals(RemotePodCidrs.NONE) ? PodRoutePlan.NONE : plan(remote, local);
-        var failures = links.apply(desired);
+        var failures = routeProgrammer.apply(desired);
         // A host without a Pod CIDR has no Pods yet, so there is nothing to report.
         reportFailures(all, local == null ? Map.of() : failures);
         return desired.isEmpty()
@@ -158,7 +158,7 @@ public final class PodRouteController implements AutoCloseable {
      *
      * @throws IOException if {@code nft} is missing or fails
      */
-    public static void remove(HostAccess host, String serviceTable, String podNetwork)
+    public static void remove(PrivilegedHostAccess host, String serviceTable, String podNetwork)
             throws IOException, InterruptedException {
         HostRouteProgrammer.remove(host, serviceTable, podNetwork);
     }

@@ -52,9 +52,9 @@ class PolicyLimitsTest {
                                         repeat(250, "{port: p#}")));
 
         assertThat(rejections).isEmpty();
-        assertThat(policy.allowed().get(Direction.LEAVING))
+        assertThat(policy.allowed().get(TrafficDirection.EGRESS))
                 .singleElement()
-                .satisfies(rule -> assertThat(rule.matches(Direction.LEAVING)).hasSize(8));
+                .satisfies(rule -> assertThat(rule.matches(TrafficDirection.EGRESS)).hasSize(8));
     }
 
     @ParameterizedTest
@@ -71,13 +71,16 @@ class PolicyLimitsTest {
                     """)
     void aPolicyAboveALimitIsolatesItsPodsAndAllowsNothing(
             String frame, String element, int limit) {
-        assertThat(egress(frame.formatted(repeat(limit, element))).allowed().get(Direction.LEAVING))
+        assertThat(
+                        egress(frame.formatted(repeat(limit, element)))
+                                .allowed()
+                                .get(TrafficDirection.EGRESS))
                 .isNotEmpty();
         assertThat(rejections).isEmpty();
 
         var policy = egress(frame.formatted(repeat(limit + 1, element)));
 
-        assertThat(policy.allowed()).isEqualTo(Map.of(Direction.LEAVING, List.of()));
+        assertThat(policy.allowed()).isEqualTo(Map.of(TrafficDirection.EGRESS, List.of()));
         assertThat(rejections).singleElement().asString().endsWith("the limit is " + limit);
     }
 
@@ -85,7 +88,11 @@ class PolicyLimitsTest {
     void aRuleWithOnlyIpv6PeersAllowsNothing() {
         var policy = egress("{to: [{ipBlock: {cidr: '::/0'}}]}");
 
-        assertThat(policy.allowed().get(Direction.LEAVING).getFirst().matches(Direction.LEAVING))
+        assertThat(
+                        policy.allowed()
+                                .get(TrafficDirection.EGRESS)
+                                .getFirst()
+                                .matches(TrafficDirection.EGRESS))
                 .isEmpty();
     }
 }

@@ -3,7 +3,7 @@ package dev.kaptan.network.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.proxy.RuleClaim;
+import dev.kaptan.network.proxy.NftElementClaim;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 
@@ -27,7 +27,7 @@ class PolicyPlannerTest {
 
     private final ReferenceCluster cluster = new ReferenceCluster();
     private final PolicyPlanner book = new PolicyPlanner(List.of("10.96.0.10"));
-    private final Map<String, List<RuleClaim>> claims = new HashMap<>();
+    private final Map<String, List<NftElementClaim>> claims = new HashMap<>();
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
@@ -158,9 +158,9 @@ class PolicyPlannerTest {
         var allowance =
                 ParsedNetworkPolicy.of(policy, _ -> {})
                         .allowed()
-                        .getOrDefault(Direction.ARRIVING, List.of())
+                        .getOrDefault(TrafficDirection.INGRESS, List.of())
                         .getFirst();
-        assertThat(allowance.matches(Direction.ARRIVING))
+        assertThat(allowance.matches(TrafficDirection.INGRESS))
                 .containsExactly(
                         allowance
                                 .structures()

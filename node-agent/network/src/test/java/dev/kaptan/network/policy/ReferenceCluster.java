@@ -2,7 +2,7 @@ package dev.kaptan.network.policy;
 
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.LabelSelectors;
-import dev.kaptan.network.proxy.RuleClaim;
+import dev.kaptan.network.proxy.NftElementClaim;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -32,7 +32,7 @@ public record ReferenceCluster(
     }
 
     /** Returns the planner's claims for this cluster, by owner. */
-    public Map<String, List<RuleClaim>> plan() {
+    public Map<String, List<NftElementClaim>> plan() {
         var book = new PolicyPlanner(List.of("10.96.0.10"));
         pods.forEach((key, pod) -> book.updatePod(key, facts(pod)));
         policies.forEach(

@@ -3,8 +3,8 @@ package dev.kaptan.network.policy;
 import dev.kaptan.network.policy.PolicyRule.RulePeer;
 import dev.kaptan.network.policy.PolicyRule.RulePort;
 import dev.kaptan.network.proxy.NftElement;
+import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftObject;
-import dev.kaptan.network.proxy.RuleClaim;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Set;
 /** Evaluates the planned nftables table as the kernel would. */
 record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structures) {
 
-    static SimulatedTable of(Collection<List<RuleClaim>> claims) {
+    static SimulatedTable of(Collection<List<NftElementClaim>> claims) {
         var elements = new HashSet<NftElement>();
         var structures = new HashMap<String, NftObject>();
         for (var some : claims) {
@@ -31,11 +31,11 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
     boolean allows(Packet packet) {
         return !structures.containsKey("policies")
                 || packet.from().equals(packet.to())
-                || (passes(Direction.LEAVING, packet.from(), packet.to(), packet)
-                        && passes(Direction.ARRIVING, packet.to(), packet.from(), packet));
+                || (passes(TrafficDirection.EGRESS, packet.from(), packet.to(), packet)
+                        && passes(TrafficDirection.INGRESS, packet.to(), packet.from(), packet));
     }
 
-    private boolean passes(Direction direction, String own, String other, Packet packet) {
+    private boolean passes(TrafficDirection direction, String own, String other, Packet packet) {
         var policyChain =
                 elements.stream()
                         .filter(each ->
@@ -62,7 +62,7 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
             case RulePeer.AnyPeer() -> true;
             case RulePeer.PodPeer(var podSet) -> has(podSet, address);
             case RulePeer.IpBlockPeer(var addresses) ->
-                    addresses.contains(IntervalSet.number(address));
+                    addresses.contains(NftIntervalSet.number(address));
         };
     }
 
@@ -76,7 +76,7 @@ record SimulatedTable(Set<NftElement> elements, Map<String, NftObject> structure
         };
     }
 
-    private boolean has(PodSet podSet, String key) {
+    private boolean has(NftPodSet podSet, String key) {
         if (!structures.containsKey(podSet.name())) {
             throw new IllegalStateException("the set " + podSet.name() + " is missing");
         }

@@ -43,7 +43,7 @@ class ChangingServicesTest {
     private static final String UNREACHABLE = "Network is unreachable";
 
     private static TestNetwork testNetwork;
-    private RuleSyncer keeper;
+    private NftTableSyncer reconciler;
 
     @BeforeAll
     static void setUp() throws Exception {
@@ -57,10 +57,10 @@ class ChangingServicesTest {
 
     @BeforeEach
     void start() {
-        keeper =
-                new RuleSyncer(
+        reconciler =
+                new NftTableSyncer(
                         new NftScriptWriter(SETTINGS),
-                        new LocalHostAccess(),
+                        new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
     }
 
@@ -70,12 +70,12 @@ class ChangingServicesTest {
     }
 
     private void write(Service service, List<EndpointSlice> slices) throws Exception {
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(
+                ServiceRulePlanner.of(
                         new ServicePortReader(SETTINGS, () -> "").of(service, slices, _ -> {})));
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
     }
@@ -112,9 +112,9 @@ class ChangingServicesTest {
         "node, 192.168.77.1, 30001"
     })
     void aFlowOlderThanItsServiceReachesIt(String from, String address, int port) throws Exception {
-        keeper.replace("default/s1", List.of());
+        reconciler.replace("default/s1", List.of());
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         var client =
@@ -137,9 +137,9 @@ class ChangingServicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"perl", "python3"})
     void deletesConntrackEntriesThroughHostScripts(String program) throws Exception {
-        var host = new LocalHostAccess();
+        var host = new DirectPrivilegedHostAccess();
         var some =
-                new HostAccess() {
+                new PrivilegedHostAccess() {
                     @Override
                     public String runNft(String script) throws IOException, InterruptedException {
                         return host.runNft(script);
@@ -153,7 +153,8 @@ class ChangingServicesTest {
                     @Override
                     public void setKernelFlag(Path file, boolean on) {}
                 };
-        keeper = new RuleSyncer(new NftScriptWriter(SETTINGS), some, new ScriptConntrack(some));
+        reconciler =
+                new NftTableSyncer(new NftScriptWriter(SETTINGS), some, new ScriptConntrack(some));
         aFlowFollowsItsService(
                 "1 ready endpoint on this node",
                 "p1",
@@ -225,21 +226,21 @@ class ChangingServicesTest {
         var second = new ServiceScenario(2, "1 ready endpoint, on the other node");
         var service = second.service();
         service.getSpec().setExternalIPs(List.of("172.30.1.1"));
-        keeper.replace(
+        reconciler.replace(
                 "default/s2",
-                ServiceRules.of(
+                ServiceRulePlanner.of(
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(service, List.of(second.slice()), _ -> {})));
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         var client = new EchoClient(testNetwork.outside, null);
         assertThat(client.request("tcp", "172.30.1.1", 80)).startsWith("p1");
 
-        keeper.replace("default/s1", List.of());
+        reconciler.replace("default/s1", List.of());
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         assertThat(client.request("tcp", "172.30.1.1", 80)).startsWith("r1");
@@ -292,9 +293,9 @@ class ChangingServicesTest {
         var changes = new RandomServices(random);
         var ports = new ServicePortReader(ServicePlanTest.SETTINGS, () -> "");
         var own =
-                new RuleSyncer(
+                new NftTableSyncer(
                         new NftScriptWriter(ServicePlanTest.SETTINGS),
-                        new LocalHostAccess(),
+                        new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
         for (int step = 0; step < 25; step++) {
             for (int i = 0; i < 2; i++) {
@@ -303,7 +304,7 @@ class ChangingServicesTest {
                         ObjectKey.of(service).toString(),
                         random.nextInt(4) == 0
                                 ? List.of()
-                                : ServiceRules.of(
+                                : ServiceRulePlanner.of(
                                         ports.of(service, changes.slices(service), _ -> {})));
             }
             assertThatCode(() ->
@@ -335,7 +336,7 @@ class ChangingServicesTest {
         assertThat(outside.request("tcp", TestNetwork.NODE, TestNetwork.TARGET_PORT))
                 .startsWith("p1");
 
-        keeper.replace(
+        reconciler.replace(
                 "/machine",
                 HostListeningPorts.claims(
                         testNetwork.node.call(() -> new HostListeningPorts().read())));
@@ -350,7 +351,7 @@ class ChangingServicesTest {
                         .startsWith("n1");
             }
         }
-        keeper.replace("/machine", List.of());
+        reconciler.replace("/machine", List.of());
     }
 
     /** Ingresses and DNS are served this way. */
@@ -363,11 +364,11 @@ class ChangingServicesTest {
         ports.setHostProxy(
                 ObjectKey.of(service),
                 new HostProxyEndpoint(Map.of(80, TestNetwork.TARGET_PORT), List.of("127.0.0.1")));
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
+                ServiceRulePlanner.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         var pod = new EchoClient(testNetwork.pod, null);
@@ -381,11 +382,11 @@ class ChangingServicesTest {
                 .isEqualTo("n1 127.0.0.1");
 
         ports.setHostProxy(ObjectKey.of(service), null);
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
+                ServiceRulePlanner.of(ports.of(service, List.of(scenario.slice()), _ -> {})));
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         assertThat(pod.request("tcp", scenario.balancerAddress(), 80))
@@ -407,7 +408,7 @@ class ChangingServicesTest {
                 """);
         var firewall =
                 DockerUserChainRule.ofServices(
-                        new LocalHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
+                        new DirectPrivilegedHostAccess(), SETTINGS.table(), SETTINGS.podNetwork());
         var client = new EchoClient(testNetwork.outside, null);
         assertThat(client.withShortTimeout().request("tcp", TestNetwork.NODE, 30001))
                 .isEqualTo(EchoClient.TIME_OUT);
@@ -433,8 +434,8 @@ class ChangingServicesTest {
     void aHostWithoutADefaultRouteReachesServices() throws Exception {
         serve(ONE);
         var routes =
-                new ServiceCidrRoutes(
-                        new LocalHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
+                new ServiceCidrRouteInstaller(
+                        new DirectPrivilegedHostAccess(), List.of("10.96.0.0/16", "172.30.0.0/16"));
         var client = new EchoClient(testNetwork.node, null);
         testNetwork.node.sh("ip route delete default");
         try {
@@ -465,7 +466,7 @@ class ChangingServicesTest {
         serve(ONE);
         testNetwork.node.sh("nft flush ruleset");
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
         assertThat(new EchoClient(testNetwork.pod, null).request("tcp", "10.96.1.1", 80))

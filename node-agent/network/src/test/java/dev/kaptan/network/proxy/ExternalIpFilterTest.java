@@ -3,7 +3,7 @@ package dev.kaptan.network.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.event.WarningEventReporter;
 
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 
@@ -57,14 +57,14 @@ class ExternalIpFilterTest {
                         .endMetadata()
                         .build();
         var addressWarnings =
-                new ServiceAddressWarnings(
-                        new WarningEvents(
+                new ServiceAddressWarningReporter(
+                        new WarningEventReporter(
                                 (object, reason, message) -> reported.add(message),
                                 InstantSource.system()),
                         (namespace, name) -> service);
         addressWarnings.setRejectedAddresses(new ObjectKey("a", "b"), thousands("10.96"));
-        addressWarnings.report(new DesiredRules(), Set.of());
-        addressWarnings.report(new DesiredRules(), Set.of());
-        assertThat(reported).hasSize(ServiceAddressWarnings.MAX_EVENTS_PER_SERVICE);
+        addressWarnings.report(new DesiredNftRules(), Set.of());
+        addressWarnings.report(new DesiredNftRules(), Set.of());
+        assertThat(reported).hasSize(ServiceAddressWarningReporter.MAX_EVENTS_PER_SERVICE);
     }
 }

@@ -35,7 +35,7 @@ class IsolationTrafficTest {
     /** Keeps a mount namespace in which /sys shows the node's interfaces. */
     private static Process sysfs;
 
-    private RuleSyncer keeper;
+    private NftTableSyncer reconciler;
 
     @BeforeAll
     static void setUp() throws Exception {
@@ -71,24 +71,24 @@ class IsolationTrafficTest {
                         null,
                         externalTraffic);
         var bridge =
-                new PodBridge(
+                new PodBridgeConfigurer(
                         Path.of("/proc/" + sysfs.pid() + "/root/sys/class/net"),
                         Path.of("/proc/sys/net"),
                         new InterfaceAddresses(),
-                        new LocalHostAccess());
-        keeper =
-                new RuleSyncer(
+                        new DirectPrivilegedHostAccess());
+        reconciler =
+                new NftTableSyncer(
                         new NftScriptWriter(settings),
-                        new LocalHostAccess(),
+                        new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(
+                ServiceRulePlanner.of(
                         new ServicePortReader(settings, () -> "")
                                 .of(SERVICE.service(), List.of(SERVICE.slice()), _ -> {})));
         testNetwork.node.call(() -> bridge.prepare(settings.podNetwork()));
-        keeper.replace("/bridges", bridge.claims());
-        keeper.replace(
+        reconciler.replace("/bridges", bridge.claims());
+        reconciler.replace(
                 "pod",
                 Stream.of(
                                 new PodHostPort(
@@ -113,7 +113,7 @@ class IsolationTrafficTest {
 
     private void write() throws Exception {
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
     }
@@ -180,8 +180,9 @@ class IsolationTrafficTest {
         var neighbour = new EchoClient(testNetwork.outside, "10.211.0.200").withShortTimeout();
         Callable<String> seen =
                 () ->
-                        testNetwork.p1.call(
-                                () -> new LocalHostAccess().runNft("list counter ip seen spoofed"));
+                        testNetwork.p1.call(() ->
+                                new DirectPrivilegedHostAccess()
+                                        .runNft("list counter ip seen spoofed"));
         install(false);
 
         neighbour.request("udp", P1, TestNetwork.TARGET_PORT);
@@ -255,13 +256,13 @@ class IsolationTrafficTest {
         install(false);
         var losses = new Semaphore(0);
         try (var server = EchoServer.on(testNetwork.outside, "out", TestNetwork.TARGET_PORT);
-                var probe = testNetwork.node.call(() -> TableProbe.open("kaptan"))) {
+                var probe = testNetwork.node.call(() -> NftTableProbe.open("kaptan"))) {
             assertThat(probe.isDropped()).isTrue();
             probe.start(() -> true, losses::release);
 
             testNetwork.node.sh("nft flush ruleset");
             losses.acquire();
-            keeper.invalidate();
+            reconciler.invalidate();
             write();
 
             assertThat(probe.isDropped()).isTrue();

@@ -63,9 +63,11 @@ class PolicyTrafficTest {
     private static TestNetwork testNetwork;
     private static Map<String, NamespaceHost> hosts;
 
-    private final RuleSyncer keeper =
-            new RuleSyncer(
-                    new NftScriptWriter(SETTINGS), new LocalHostAccess(), new NetlinkConntrack());
+    private final NftTableSyncer reconciler =
+            new NftTableSyncer(
+                    new NftScriptWriter(SETTINGS),
+                    new DirectPrivilegedHostAccess(),
+                    new NetlinkConntrack());
     private final Set<String> owners = new HashSet<>();
     private final ReferenceCluster cluster = new ReferenceCluster();
     private final RandomPolicyChanges changes = changes(1);
@@ -114,11 +116,11 @@ class PolicyTrafficTest {
         var plan = new HashMap<>(cluster.plan());
         owners.stream()
                 .filter(owner -> !plan.containsKey(owner))
-                .forEach(owner -> keeper.replace(owner, List.of()));
+                .forEach(owner -> reconciler.replace(owner, List.of()));
         owners.addAll(plan.keySet());
-        plan.forEach(keeper::replace);
+        plan.forEach(reconciler::replace);
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
     }
@@ -195,9 +197,9 @@ class PolicyTrafficTest {
     @Test
     void policiesApplyAfterDnatAndAPodAlwaysReachesItself() throws Exception {
         var scenario = new ServiceScenario(1, "1 ready endpoint, on this node");
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(
+                ServiceRulePlanner.of(
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         write();
@@ -263,7 +265,7 @@ class PolicyTrafficTest {
                     [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}] | tcp/5353 udp/5353 tcp/8000
                     """)
     void anEgressPolicyAppliesToTheHost(String rules, String open) throws Exception {
-        keeper.replace(
+        reconciler.replace(
                 "proxy",
                 new HostProxyEndpoint(Map.of(80, 8000), List.of()).claims(TestNetwork.BRIDGE));
         allowEgress(rules);

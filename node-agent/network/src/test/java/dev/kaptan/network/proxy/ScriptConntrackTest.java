@@ -18,7 +18,7 @@ class ScriptConntrackTest {
     void oneScriptDeletesTheFlowsOfManyEndpoints() throws Exception {
         var commands = new ArrayList<List<String>>();
         var host =
-                new HostAccess() {
+                new PrivilegedHostAccess() {
                     @Override
                     public String runNft(String script) {
                         return "";

@@ -57,8 +57,8 @@ class ServicePlanTest {
     private final ServicePortReader ports = new ServicePortReader(SETTINGS, () -> "");
     private final Map<Service, List<EndpointSlice>> services = new HashMap<>();
 
-    private List<RuleClaim> claims(Service service, List<EndpointSlice> slices) {
-        return ServiceRules.of(ports.of(service, slices, _ -> {})).stream()
+    private List<NftElementClaim> claims(Service service, List<EndpointSlice> slices) {
+        return ServiceRulePlanner.of(ports.of(service, slices, _ -> {})).stream()
                 .map(claim -> claim.since(service.getMetadata().getCreationTimestamp()))
                 .toList();
     }
@@ -72,7 +72,7 @@ class ServicePlanTest {
     void everyChangeConvergesToAFreshPlan(long seed) {
         var random = new SplittableRandom(seed);
         var changes = new RandomServices(random);
-        var book = new DesiredRules();
+        var book = new DesiredNftRules();
         var table = new SimulatedTable();
         for (int step = 0; step < 50; step++) {
             int number = random.nextInt(RandomServices.NAMES);
@@ -89,7 +89,7 @@ class ServicePlanTest {
                 continue; // the next change is part of the same transaction
             }
             table.apply(book.drainChanges());
-            var fresh = new DesiredRules();
+            var fresh = new DesiredNftRules();
             services.forEach((each, slices) -> fresh.replace(key(each), claims(each, slices)));
             var whole = fresh.fullTransaction();
             assertThat(Set.copyOf(table.elements.values()))
@@ -174,22 +174,23 @@ class ServicePlanTest {
     /** Precedence applies regardless of where a claim comes from. */
     @Test
     void aClusterIpOutranksAnyUserRequestedAddress() {
-        var book = new DesiredRules();
+        var book = new DesiredNftRules();
         var wish =
-                new RuleClaim(
+                new NftElementClaim(
                         "10.96.0.10 . udp . 53",
                         List.of(NftElement.of("refused", "10.96.0.10 . udp . 53")),
                         Set.of());
-        book.replace("a/a", List.of(wish.withPrecedence(RuleClaim.Precedence.CHOSEN)));
-        book.replace("b/old", List.of(wish.withPrecedence(RuleClaim.Precedence.BALANCED)));
+        book.replace("a/a", List.of(wish.withPrecedence(NftElementClaim.Precedence.CHOSEN)));
+        book.replace("b/old", List.of(wish.withPrecedence(NftElementClaim.Precedence.BALANCED)));
         assertThat(book.holder(wish.id())).isEqualTo("b/old");
         book.replace("kube-system/kube-dns", List.of(wish.since("2026-01-01T00:00:00Z")));
         assertThat(book.holder(wish.id())).isEqualTo("kube-system/kube-dns");
         assertThat(book.lostClaims())
                 .containsExactly(
-                        new DesiredRules.LostClaim("b/old", wish.id(), "kube-system/kube-dns"),
-                        new DesiredRules.LostClaim("a/a", wish.id(), "kube-system/kube-dns"));
-        book.replace("default/kubernetes", List.of(new RuleClaim("kept", List.of(), Set.of())));
+                        new DesiredNftRules.LostClaim("b/old", wish.id(), "kube-system/kube-dns"),
+                        new DesiredNftRules.LostClaim("a/a", wish.id(), "kube-system/kube-dns"));
+        book.replace(
+                "default/kubernetes", List.of(new NftElementClaim("kept", List.of(), Set.of())));
         assertThat(book.holder("kept"))
                 .as("it has no packets, and keeps them from others")
                 .isNull();

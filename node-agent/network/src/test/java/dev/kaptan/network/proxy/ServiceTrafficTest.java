@@ -55,7 +55,7 @@ class ServiceTrafficTest {
                         null,
                         true);
         var ports = new ServicePortReader(settings, () -> "");
-        var book = new DesiredRules();
+        var book = new DesiredNftRules();
         for (var row : RecordedTrafficRow.all()) {
             if (SECTIONS.contains(row.section())) {
                 SCENARIOS.computeIfAbsent(
@@ -65,7 +65,7 @@ class ServiceTrafficTest {
         for (var scenario : SCENARIOS.values()) {
             book.replace(
                     scenario.service().getMetadata().getName(),
-                    ServiceRules.of(
+                    ServiceRulePlanner.of(
                             ports.of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         }
         var script = new NftScriptWriter(settings).replaceAll(book.fullTransaction(), List.of());
@@ -75,7 +75,7 @@ class ServiceTrafficTest {
                         // No host has this address, so a static entry avoids futile ARP lookups.
                         + "ip neighbour replace 10.211.0.77 lladdr 02:00:00:00:00:77 dev pods");
         testNetwork.node.call(() -> {
-            new LocalHostAccess().runNft(script);
+            new DirectPrivilegedHostAccess().runNft(script);
             return null;
         });
     }

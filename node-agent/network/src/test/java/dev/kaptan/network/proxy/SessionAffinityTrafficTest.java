@@ -32,7 +32,7 @@ class SessionAffinityTrafficTest {
             IntStream.rangeClosed(110, 139).mapToObj(last -> "192.168.77." + last).toList();
 
     private static TestNetwork testNetwork;
-    private RuleSyncer keeper;
+    private NftTableSyncer reconciler;
 
     @BeforeAll
     static void setUp() throws Exception {
@@ -54,22 +54,22 @@ class SessionAffinityTrafficTest {
     }
 
     private void restart() {
-        keeper =
-                new RuleSyncer(
+        reconciler =
+                new NftTableSyncer(
                         new NftScriptWriter(SETTINGS),
-                        new LocalHostAccess(),
+                        new DirectPrivilegedHostAccess(),
                         new NetlinkConntrack());
     }
 
     private void serve(String setUp) throws Exception {
         var scenario = new ServiceScenario(1, setUp);
-        keeper.replace(
+        reconciler.replace(
                 "default/s1",
-                ServiceRules.of(
+                ServiceRulePlanner.of(
                         new ServicePortReader(SETTINGS, () -> "")
                                 .of(scenario.service(), List.of(scenario.slice()), _ -> {})));
         testNetwork.node.call(() -> {
-            keeper.write();
+            reconciler.write();
             return null;
         });
     }
@@ -94,7 +94,8 @@ class SessionAffinityTrafficTest {
 
     private static String affinityEntries() throws Exception {
         return testNetwork.node.call(() ->
-                new LocalHostAccess().runNft(new NftScriptWriter(SETTINGS).listAffinityEntries()));
+                new DirectPrivilegedHostAccess()
+                        .runNft(new NftScriptWriter(SETTINGS).listAffinityEntries()));
     }
 
     private static void awaitExpiry() throws Exception {
@@ -201,7 +202,7 @@ class SessionAffinityTrafficTest {
                 script.append(
                         "add element ip kaptan clients { 10.1.0.%d . tcp . 0x1 timeout 1h : %s }\n"
                                 .formatted(i, numbers.get(i))));
-        testNetwork.node.call(() -> new LocalHostAccess().runNft(script.toString()));
+        testNetwork.node.call(() -> new DirectPrivilegedHostAccess().runNft(script.toString()));
         var before = values();
         assertThat(before).hasSize(numbers.size());
         restart();
@@ -231,7 +232,7 @@ class SessionAffinityTrafficTest {
         var nothing = new NftTransaction(List.of(), List.of(), List.of(), List.of());
         var script = new NftScriptWriter(SETTINGS).replaceAll(nothing, clients);
         testNetwork.node.call(() ->
-                assertThatThrownBy(() -> new LocalHostAccess().runNft(script))
+                assertThatThrownBy(() -> new DirectPrivilegedHostAccess().runNft(script))
                         .hasMessageContaining("Too many open files"));
     }
 }

@@ -119,9 +119,9 @@ class PodRoutePlanTest {
                 lan\t0001F40A\t020200C0\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0
                 lan\t000200C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0
                 """;
-        assertThat(ExistingPodRoutes.parse(table.lines().toList(), PODS))
+        assertThat(ExistingPodRouteReader.parse(table.lines().toList(), PODS))
                 .isEqualTo(Set.of("10.244.1.0/24"));
-        assertThat(ExistingPodRoutes.parse(List.of(), PODS)).isEmpty();
+        assertThat(ExistingPodRouteReader.parse(List.of(), PODS)).isEmpty();
     }
 
     @Test

@@ -2,9 +2,9 @@ package dev.kaptan.network.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
 import dev.kaptan.network.proxy.EchoClient;
 import dev.kaptan.network.proxy.EchoServer;
-import dev.kaptan.network.proxy.LocalHostAccess;
 import dev.kaptan.network.proxy.NamespaceHost;
 import dev.kaptan.network.proxy.RequiresNetworkNamespaces;
 
@@ -44,7 +44,8 @@ class TunnelTrafficTest {
         final NamespaceHost pod;
         final String range;
         String address;
-        HostRouteProgrammer links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+        HostRouteProgrammer links =
+                new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
 
         PodHost(String name, int number, String network) throws Exception {
             host = host(name);
@@ -204,14 +205,14 @@ class TunnelTrafficTest {
     @Test
     void aRestartedAgentRemovesRoutesToDeletedHosts() throws Exception {
         connectHosts(PodNetworkMode.AUTO);
-        first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+        first.links = new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
         connectHosts(PodNetworkMode.AUTO);
         assertThat(request(first.pod, second)).isEqualTo("two 10.211.0.11");
 
-        first.links = new HostRouteProgrammer(new LocalHostAccess(), TABLE, PODS);
+        first.links = new HostRouteProgrammer(new DirectPrivilegedHostAccess(), TABLE, PODS);
         first.host.call(() -> first.links.apply(PodRoutePlan.NONE));
         assertThat(first.hasTunnel()).isFalse();
-        assertThat(first.host.call(() -> ExistingPodRoutes.within(PODS))).isEmpty();
+        assertThat(first.host.call(() -> ExistingPodRouteReader.within(PODS))).isEmpty();
     }
 
     /** Access to the VXLAN port does not make a sender a cluster member. */
@@ -220,7 +221,7 @@ class TunnelTrafficTest {
         connectHosts(PodNetworkMode.AUTO);
         var pretended = VxlanTunnel.of("stranger", PODS, "198.51.100.254", "10.211.7.0/24", 1500);
         router.call(() -> {
-            var host = new LocalHostAccess();
+            var host = new DirectPrivilegedHostAccess();
             assertThat(host.run(pretended.create())).isTrue();
             assertThat(host.run(pretended.address())).isTrue();
             assertThat(host.run(pretended.linkUp())).isTrue();

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.address;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,8 @@ import java.util.Set;
  * @param leases the allocated addresses, each with the sequence number at which the engine
  *     confirmed it; {@link #PENDING} until then
  */
-public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, long sequence) {
+public record AddressPool(
+        Ipv4Cidr range, Map<Ipv4Address, Long> leases, int cursor, long sequence) {
 
     public static final long PENDING = Long.MAX_VALUE;
 
@@ -27,7 +28,7 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
         leases = Map.copyOf(leases);
     }
 
-    public static AddressPool of(Ipv4Cidr range, Set<Ipv4> taken) {
+    public static AddressPool of(Ipv4Cidr range, Set<Ipv4Address> taken) {
         return new AddressPool(range, Map.of(), FIRST, 0).refreshed(taken, 0);
     }
 
@@ -36,9 +37,9 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
     }
 
     /** Returns the next free address, or null if all are allocated. */
-    public @Nullable Ipv4 next() {
+    public @Nullable Ipv4Address next() {
         for (int i = 0; i < capacity(); i++) {
-            Ipv4 address = range.first().plus(FIRST + (cursor - FIRST + i) % capacity());
+            Ipv4Address address = range.first().plus(FIRST + (cursor - FIRST + i) % capacity());
             if (!leases.containsKey(address)) {
                 return address;
             }
@@ -46,7 +47,7 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
         return null;
     }
 
-    public AddressPool reserved(Ipv4 address) {
+    public AddressPool reserved(Ipv4Address address) {
         var taken = new HashMap<>(leases);
         taken.put(address, PENDING);
         int after = address.bits() - range.first().bits() + 1;
@@ -54,13 +55,13 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
     }
 
     /** Marks the address as belonging to a container that the engine now knows. */
-    public AddressPool confirmed(Ipv4 address) {
+    public AddressPool confirmed(Ipv4Address address) {
         var taken = new HashMap<>(leases);
         taken.put(address, sequence + 1);
         return new AddressPool(range, taken, cursor, sequence + 1);
     }
 
-    public AddressPool released(Ipv4 address) {
+    public AddressPool released(Ipv4Address address) {
         var taken = new HashMap<>(leases);
         taken.remove(address);
         return new AddressPool(range, taken, cursor, sequence);
@@ -70,7 +71,7 @@ public record AddressPool(Ipv4Cidr range, Map<Ipv4, Long> leases, int cursor, lo
      * Reconciles the pool with the engine's list. An unlisted address is free, unless it is pending
      * or was confirmed after the list was requested at {@code asOf}.
      */
-    public AddressPool refreshed(Set<Ipv4> listed, long asOf) {
+    public AddressPool refreshed(Set<Ipv4Address> listed, long asOf) {
         var taken = new HashMap<>(leases);
         taken.entrySet().removeIf(e -> e.getValue() <= asOf && !listed.contains(e.getKey()));
         listed.stream().filter(range::contains).forEach(a -> taken.putIfAbsent(a, asOf));

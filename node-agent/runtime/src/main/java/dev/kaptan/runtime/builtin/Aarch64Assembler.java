@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
+import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 import java.util.Map;
 
@@ -22,18 +22,19 @@ final class Aarch64Assembler extends Assembler {
     }
 
     @Override
-    Assembler call(SystemCall call, Operand... arguments) {
+    Assembler call(SystemCall call, SystemCallArgument... arguments) {
         for (int i = 0; i < arguments.length; i++) {
             load(i, arguments[i]);
         }
         return loadImmediate(8, call.aarch64).instruction(0xd4000001);
     }
 
-    private void load(int register, Operand operand) {
+    private void load(int register, SystemCallArgument operand) {
         switch (operand) {
-            case Operand.Immediate(int value) -> loadImmediate(register, value);
-            case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
-            case Operand.VariableValue(SavedRegister savedRegister) ->
+            case SystemCallArgument.Immediate(int value) -> loadImmediate(register, value);
+            case SystemCallArgument.LabelAddress(String label) ->
+                    loadImmediate(register, address(label));
+            case SystemCallArgument.VariableValue(SavedRegister savedRegister) ->
                     move(register, register(savedRegister));
         }
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
+import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ abstract class Assembler {
     }
 
     /** Makes a system call; the next instruction can save or test the result. */
-    abstract Assembler call(SystemCall call, Operand... arguments);
+    abstract Assembler call(SystemCall call, SystemCallArgument... arguments);
 
     abstract Assembler saveResult(SavedRegister in);
 

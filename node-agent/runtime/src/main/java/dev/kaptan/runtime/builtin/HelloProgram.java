@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.builtin;
 
-import static dev.kaptan.runtime.builtin.Operand.address;
-import static dev.kaptan.runtime.builtin.Operand.value;
-import static dev.kaptan.runtime.builtin.Operand.variable;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.address;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.value;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.variable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
+import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 /**
  * A web server on port 80 whose only page greets with the hostname, which in a container is the

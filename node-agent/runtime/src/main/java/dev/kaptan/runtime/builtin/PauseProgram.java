@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.builtin;
 
-import static dev.kaptan.runtime.builtin.Operand.address;
-import static dev.kaptan.runtime.builtin.Operand.value;
 import static dev.kaptan.runtime.builtin.SignalActions.MASK_SIZE;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.address;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.value;
 
 /**
  * The init process of every sandbox. It lets the kernel reap its children, blocks SIGINT and

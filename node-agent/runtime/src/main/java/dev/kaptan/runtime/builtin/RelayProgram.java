@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.builtin;
 
-import static dev.kaptan.runtime.builtin.Operand.address;
-import static dev.kaptan.runtime.builtin.Operand.value;
-import static dev.kaptan.runtime.builtin.Operand.variable;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.address;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.value;
+import static dev.kaptan.runtime.builtin.SystemCallArgument.variable;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
+import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 /**
  * Relays its standard streams to a TCP port on the loopback address. The input starts with the

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.builtin;
 
-import dev.kaptan.runtime.builtin.Operand.SavedRegister;
+import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 import java.util.Map;
 
@@ -29,7 +29,7 @@ final class X8664Assembler extends Assembler {
     }
 
     @Override
-    Assembler call(SystemCall call, Operand... arguments) {
+    Assembler call(SystemCall call, SystemCallArgument... arguments) {
         for (int i = 0; i < arguments.length; i++) {
             load(ARGUMENTS[i], arguments[i]);
         }
@@ -37,11 +37,12 @@ final class X8664Assembler extends Assembler {
         return bytes(0x0f, 0x05);
     }
 
-    private void load(int register, Operand operand) {
+    private void load(int register, SystemCallArgument operand) {
         switch (operand) {
-            case Operand.Immediate(int value) -> loadImmediate(register, value);
-            case Operand.LabelAddress(String label) -> loadImmediate(register, address(label));
-            case Operand.VariableValue(SavedRegister savedRegister) ->
+            case SystemCallArgument.Immediate(int value) -> loadImmediate(register, value);
+            case SystemCallArgument.LabelAddress(String label) ->
+                    loadImmediate(register, address(label));
+            case SystemCallArgument.VariableValue(SavedRegister savedRegister) ->
                     move(register, register(savedRegister));
         }
     }

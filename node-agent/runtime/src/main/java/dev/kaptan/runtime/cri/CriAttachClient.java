@@ -19,10 +19,11 @@ final class CriAttachClient {
     private static final Duration MAX_POLL_DELAY = Duration.ofMillis(500);
 
     private final CriClient criClient;
-    private final CriContainers containers;
+    private final CriContainerClient containers;
     private final StreamingServerClient streams;
 
-    CriAttachClient(CriClient criClient, CriContainers containers, StreamingServerClient streams) {
+    CriAttachClient(
+            CriClient criClient, CriContainerClient containers, StreamingServerClient streams) {
         this.criClient = criClient;
         this.containers = containers;
         this.streams = streams;

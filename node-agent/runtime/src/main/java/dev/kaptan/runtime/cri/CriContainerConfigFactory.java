@@ -18,7 +18,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.Mount;
-import dev.kaptan.runtime.adapter.HostDevices;
+import dev.kaptan.runtime.adapter.HostDeviceValidator;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
@@ -146,7 +146,7 @@ final class CriContainerConfigFactory {
             case Device.DeviceNode(var host, var container, var permissions) ->
                     config.addDevices(
                             dev.kaptan.cri.api.Cri.Device.newBuilder()
-                                    .setHostPath(HostDevices.require(host))
+                                    .setHostPath(HostDeviceValidator.require(host))
                                     .setContainerPath(container)
                                     .setPermissions(permissions));
             case Device.CdiDevice(var name) ->

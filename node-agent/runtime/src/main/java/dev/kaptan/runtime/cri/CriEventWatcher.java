@@ -6,7 +6,7 @@ import dev.kaptan.cri.api.Containerd.ContainerEvent;
 import dev.kaptan.cri.api.Containerd.Envelope;
 import dev.kaptan.cri.api.Cri.ContainerEventResponse;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.Subscription;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 
 import io.grpc.Context;
 import io.grpc.Status;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * Delivers relist hints from the best source that the engine has: containerd's event stream, the
  * CRI's, or a timer. Events of other nodes on the engine are included, because a relist is cheap.
  */
-final class CriEventWatcher implements Subscription, Runnable {
+final class CriEventWatcher implements RuntimeEventSubscription, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CriEventWatcher.class);
 

@@ -16,12 +16,12 @@ import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
-import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.cri.network.CniBridgeNetwork;
 import dev.kaptan.runtime.cri.network.CniNetwork;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -46,15 +46,15 @@ public final class CriRuntime implements ContainerRuntime {
 
     private final CriClient criClient;
     private final CniNetwork network;
-    private final CriRuntimeInfoReader host;
-    private final CriSandboxes sandboxes;
-    private final CriContainers containers;
-    private final CriImages images;
+    private final CriRuntimeInfoReader infoReader;
+    private final CriSandboxClient sandboxes;
+    private final CriContainerClient containers;
+    private final CriImageClient images;
     private final ContainerdLayerReader layers;
     private final CriExecClient execs;
     private final CriAttachClient attachments;
     private final CriPortForwarder ports;
-    private final CriLogs logs;
+    private final CriLogService logs;
     private final CriStatsProvider statsProvider;
     private final ScheduledExecutorService watchdog;
     private final Set<CriEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
@@ -62,13 +62,13 @@ public final class CriRuntime implements ContainerRuntime {
     private CriRuntime(CriSettings settings) {
         this.criClient = new CriClient(settings.socket(), settings.callTimeout());
         this.network = network(criClient, settings);
-        this.host =
+        this.infoReader =
                 new CriRuntimeInfoReader(
                         criClient, new CriRuntimeHandlers(criClient, settings.runtimeHandler()));
         var starts = new StartLimiter(settings.concurrentStarts());
-        this.sandboxes = new CriSandboxes(criClient, settings, network, starts);
-        this.containers = new CriContainers(criClient, settings, sandboxes, starts);
-        this.images = new CriImages(criClient);
+        this.sandboxes = new CriSandboxClient(criClient, settings, network, starts);
+        this.containers = new CriContainerClient(criClient, settings, sandboxes, starts);
+        this.images = new CriImageClient(criClient);
         this.layers = new ContainerdLayerReader(criClient);
         this.watchdog =
                 Executors.newSingleThreadScheduledExecutor(
@@ -77,7 +77,7 @@ public final class CriRuntime implements ContainerRuntime {
         this.execs = new CriExecClient(criClient, streams);
         this.attachments = new CriAttachClient(criClient, containers, streams);
         this.ports = new CriPortForwarder(criClient, streams);
-        this.logs = new CriLogs(criClient, settings, containers, InstantSource.system());
+        this.logs = new CriLogService(criClient, settings, containers, InstantSource.system());
         this.statsProvider = new CriStatsProvider(criClient, containers);
     }
 
@@ -90,13 +90,13 @@ public final class CriRuntime implements ContainerRuntime {
         return switch (settings.network()) {
             case CniSettings.Bridge bridge -> new CniBridgeNetwork(settings.node(), bridge);
             case CniSettings.EngineManaged() ->
-                    new EngineManagedNetwork(new RuntimeConfigUpdater(criClient)::updatePodCidr);
+                    new EngineManagedNetwork(new CriPodCidrUpdater(criClient)::updatePodCidr);
         };
     }
 
     @Override
     public RuntimeInfo info() {
-        return host.read();
+        return infoReader.read();
     }
 
     @Override
@@ -247,7 +247,7 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Subscription onChange(Consumer<String> listener) {
+    public RuntimeEventSubscription onChange(Consumer<String> listener) {
         CriEventWatcher events =
                 CriEventWatcher.follow(
                         criClient,

@@ -17,10 +17,10 @@ import java.io.File;
 final class CriStatsProvider {
 
     private final CriClient criClient;
-    private final CriContainers containers;
+    private final CriContainerClient containers;
     private final CgroupStatsReader cgroups = CgroupStatsReader.ofHost();
 
-    CriStatsProvider(CriClient criClient, CriContainers containers) {
+    CriStatsProvider(CriClient criClient, CriContainerClient containers) {
         this.criClient = criClient;
         this.containers = containers;
     }

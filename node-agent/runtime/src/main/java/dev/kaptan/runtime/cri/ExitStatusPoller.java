@@ -17,10 +17,10 @@ final class ExitStatusPoller {
     private static final int MAX_POLLS = 100;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    private final CriContainers containers;
-    private final CriSandboxes sandboxes;
+    private final CriContainerClient containers;
+    private final CriSandboxClient sandboxes;
 
-    ExitStatusPoller(CriContainers containers, CriSandboxes sandboxes) {
+    ExitStatusPoller(CriContainerClient containers, CriSandboxClient sandboxes) {
         this.containers = containers;
         this.sandboxes = sandboxes;
     }

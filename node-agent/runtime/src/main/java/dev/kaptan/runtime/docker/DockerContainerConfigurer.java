@@ -9,7 +9,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.adapter.HostDevices;
+import dev.kaptan.runtime.adapter.HostDeviceValidator;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 
 import java.util.Map;
@@ -121,7 +121,7 @@ final class DockerContainerConfigurer {
         return switch (device) {
             case Device.DeviceNode(var host, var container, var permissions) ->
                     new com.github.dockerjava.api.model.Device(
-                            permissions, container, HostDevices.require(host));
+                            permissions, container, HostDeviceValidator.require(host));
             case Device.CdiDevice(var name) ->
                     throw ContainerRuntimeException.of(
                             ContainerRuntimeException.Kind.CREATE,

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 
 import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.Subscription;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineStream;
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Delivers the engine's events about this node's containers as relist hints. */
-final class DockerEventWatcher implements Subscription, Runnable {
+final class DockerEventWatcher implements RuntimeEventSubscription, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEventWatcher.class);
 

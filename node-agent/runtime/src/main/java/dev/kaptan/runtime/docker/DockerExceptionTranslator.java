@@ -5,7 +5,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
-import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.DockerErrorMessages;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineResponse;
 
@@ -24,12 +24,12 @@ final class DockerExceptionTranslator {
         try {
             return call.get();
         } catch (NotFoundException e) {
-            throw ContainerRuntimeException.of(Kind.NOT_FOUND, DockerErrors.message(e), e);
+            throw ContainerRuntimeException.of(Kind.NOT_FOUND, DockerErrorMessages.message(e), e);
         } catch (DockerException e) {
-            throw ContainerRuntimeException.of(kind, DockerErrors.message(e), e);
+            throw ContainerRuntimeException.of(kind, DockerErrorMessages.message(e), e);
         } catch (EngineHttpException e) {
             throw ContainerRuntimeException.of(
-                    e.status() == 404 ? Kind.NOT_FOUND : kind, DockerErrors.message(e), e);
+                    e.status() == 404 ? Kind.NOT_FOUND : kind, DockerErrorMessages.message(e), e);
         }
     }
 
@@ -38,7 +38,7 @@ final class DockerExceptionTranslator {
         if (engineResponse.getStatusCode() >= 400) {
             throw ContainerRuntimeException.of(
                     engineResponse.getStatusCode() == 404 ? Kind.NOT_FOUND : kind,
-                    DockerErrors.message(engineResponse.text()));
+                    DockerErrorMessages.message(engineResponse.text()));
         }
     }
 }

@@ -8,7 +8,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.adapter.ImageReference;
-import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.DockerErrorMessages;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.http.EngineStream;
 
@@ -40,7 +40,7 @@ final class DockerImagePuller {
         try (EngineStream progress = open(reference, credentials)) {
             follow(engine.json().readerFor(JsonNode.class).readValues(progress.in()));
         } catch (EngineHttpException e) {
-            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, DockerErrors.message(e), e);
+            throw ContainerRuntimeException.of(Kind.IMAGE_PULL, DockerErrorMessages.message(e), e);
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
                     Kind.ENGINE_UNAVAILABLE,

@@ -7,7 +7,7 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
 import dev.kaptan.runtime.adapter.LayerStreams;
 import dev.kaptan.runtime.host.FileTrees;
-import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.DockerErrorMessages;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.tar.TarEntry;
 import dev.kaptan.runtime.tar.TarReader;
@@ -60,7 +60,7 @@ final class DockerLayerReader {
                 }
             }
         } catch (EngineHttpException e) {
-            throw ContainerRuntimeException.of(Kind.OTHER, DockerErrors.message(e), e);
+            throw ContainerRuntimeException.of(Kind.OTHER, DockerErrorMessages.message(e), e);
         } finally {
             FileTrees.delete(saved);
         }

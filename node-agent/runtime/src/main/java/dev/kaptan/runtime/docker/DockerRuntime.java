@@ -15,12 +15,12 @@ import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
-import dev.kaptan.runtime.Subscription;
 import dev.kaptan.runtime.docker.network.DefaultBridgeNetwork;
 import dev.kaptan.runtime.docker.network.DockerBridgeProvisioner;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -49,15 +49,15 @@ public final class DockerRuntime implements ContainerRuntime {
     private final ScheduledExecutorService watchdog;
     private final HostFeatureDetector features;
     private final DockerPodNetwork network;
-    private final DockerRuntimeInfoReader host;
-    private final DockerSandboxes sandboxes;
-    private final DockerContainers containers;
-    private final DockerImages images;
+    private final DockerRuntimeInfoReader infoReader;
+    private final DockerSandboxClient sandboxes;
+    private final DockerContainerClient containers;
+    private final DockerImageClient images;
     private final DockerLayerReader layers;
     private final DockerExecClient execs;
     private final DockerAttachClient attachments;
     private final DockerPortForwarder ports;
-    private final DockerLogs logs;
+    private final DockerLogReader logs;
     private final DockerStatsProvider statsProvider;
     private final Set<DockerEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
@@ -73,15 +73,16 @@ public final class DockerRuntime implements ContainerRuntime {
         this.features = new HostFeatureDetector(new FeatureProbeRunner(engine, settings.node()));
         var starts = new DockerContainerStarter(engine, settings.concurrentStarts());
         this.network = network(engine, settings);
-        this.host = new DockerRuntimeInfoReader(engine, features);
-        this.sandboxes = new DockerSandboxes(engine, settings.node(), network, features, starts);
-        this.containers = new DockerContainers(engine, settings, features, starts);
-        this.images = new DockerImages(engine);
+        this.infoReader = new DockerRuntimeInfoReader(engine, features);
+        this.sandboxes =
+                new DockerSandboxClient(engine, settings.node(), network, features, starts);
+        this.containers = new DockerContainerClient(engine, settings, features, starts);
+        this.images = new DockerImageClient(engine);
         this.layers = new DockerLayerReader(engine);
         this.execs = new DockerExecClient(engine, watchdog);
         this.attachments = new DockerAttachClient(engine);
         this.ports = new DockerPortForwarder(execs);
-        this.logs = new DockerLogs(engine);
+        this.logs = new DockerLogReader(engine);
         this.statsProvider = new DockerStatsProvider(engine, CgroupStatsReader.ofHost(), clock);
     }
 
@@ -92,7 +93,7 @@ public final class DockerRuntime implements ContainerRuntime {
                     new SharedBridgeNetwork(
                             shared,
                             new DockerBridgeProvisioner(engine.commands()),
-                            () -> DockerSandboxes.takenAddresses(engine, settings.node()));
+                            () -> DockerSandboxClient.takenAddresses(engine, settings.node()));
         };
     }
 
@@ -106,7 +107,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public RuntimeInfo info() {
-        return host.read();
+        return infoReader.read();
     }
 
     @Override
@@ -261,7 +262,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Subscription onChange(Consumer<String> listener) {
+    public RuntimeEventSubscription onChange(Consumer<String> listener) {
         DockerEventWatcher events =
                 DockerEventWatcher.follow(
                         engine,

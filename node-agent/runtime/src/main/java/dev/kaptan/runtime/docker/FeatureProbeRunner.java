@@ -8,7 +8,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.builtin.BuiltInImage;
-import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.DockerErrorMessages;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ final class FeatureProbeRunner {
             engine.commands().startContainerCmd(id).exec();
             return null;
         } catch (InternalServerErrorException | BadRequestException e) {
-            return DockerErrors.message(e);
+            return DockerErrorMessages.message(e);
         }
     }
 

@@ -41,7 +41,8 @@ final class HostFeatureDetector implements AutoCloseable {
 
     /** Probes once, in the background, for negative OOM scores, which every sandbox uses. */
     void detectInBackground() {
-        Thread thread = Thread.ofVirtual().name("engine-abilities").unstarted(this::detectQuietly);
+        Thread thread =
+                Thread.ofVirtual().name("host-feature-detector").unstarted(this::detectQuietly);
         if (background.compareAndSet(null, thread)) {
             thread.start();
         }

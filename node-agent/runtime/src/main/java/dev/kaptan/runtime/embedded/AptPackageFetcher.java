@@ -71,14 +71,14 @@ final class AptPackageFetcher {
     }
 
     void unpackEngine(boolean withIptables, Path target, Path home) throws IOException {
-        unpack(PackageSet.engine(withIptables), target, home);
+        unpack(DebianPackageSet.engine(withIptables), target, home);
         if (withIptables) {
-            WrapperScripts.write(target.resolve("bin/iptables"), target, home);
+            WrapperScriptWriter.write(target.resolve("bin/iptables"), target, home);
         }
     }
 
     /** Unpacks packages into a directory, and records their versions there. */
-    void unpack(PackageSet packages, Path target, Path home) throws IOException {
+    void unpack(DebianPackageSet packages, Path target, Path home) throws IOException {
         createDirectories();
         var archives = fetch(packages);
         for (var archive : archives) {
@@ -99,7 +99,7 @@ final class AptPackageFetcher {
      * Downloads the packages and returns the archive file names. Retries with fresh package lists
      * if the host's are missing or stale.
      */
-    private List<String> fetch(PackageSet packages) throws IOException {
+    private List<String> fetch(DebianPackageSet packages) throws IOException {
         var result = download(packages);
         var archives = result.succeeded() ? requiredArchives(packages) : List.<String>of();
         if (isComplete(packages, archives)) {
@@ -119,12 +119,12 @@ final class AptPackageFetcher {
      * Returns whether every package has an archive. apt silently skips an installed package that
      * its lists lack.
      */
-    private static boolean isComplete(PackageSet packages, List<String> archives) {
+    private static boolean isComplete(DebianPackageSet packages, List<String> archives) {
         return packages.names().stream()
                 .allMatch(name -> archives.stream().anyMatch(file -> file.startsWith(name + "_")));
     }
 
-    private ProcessResult download(PackageSet packages) {
+    private ProcessResult download(DebianPackageSet packages) {
         return apt("apt-get", lists, install(packages), new DownloadProgress(packages));
     }
 
@@ -172,7 +172,7 @@ final class AptPackageFetcher {
      * Returns the names of the required archives. An interrupted attempt may have left files of an
      * older release next to them, so apt is asked what it would fetch into an empty cache.
      */
-    private List<String> requiredArchives(PackageSet packages) {
+    private List<String> requiredArchives(DebianPackageSet packages) {
         var options = new ArrayList<>(lists);
         options.addAll(List.of("-o", "Dir::Cache::archives=" + work.resolve("none")));
         options.add("--print-uris");
@@ -191,7 +191,7 @@ final class AptPackageFetcher {
                 .toList();
     }
 
-    private static List<String> install(PackageSet packages) {
+    private static List<String> install(DebianPackageSet packages) {
         var command =
                 new ArrayList<>(
                         List.of(
@@ -244,10 +244,10 @@ final class AptPackageFetcher {
 
     /** Reports download progress in steps. */
     private final class DownloadProgress implements Consumer<String> {
-        private final PackageSet packages;
+        private final DebianPackageSet packages;
         private int reportedPercent = -STEP;
 
-        DownloadProgress(PackageSet packages) {
+        DownloadProgress(DebianPackageSet packages) {
             this.packages = packages;
         }
 

@@ -19,7 +19,7 @@ final class EngineSetupErrors {
     }
 
     static ContainerRuntimeException notFetched(
-            PackageSet packages, ProcessResult apt, Path directory) {
+            DebianPackageSet packages, ProcessResult apt, Path directory) {
         return isDiskFull(apt)
                 ? diskFull(directory)
                 : unavailable(

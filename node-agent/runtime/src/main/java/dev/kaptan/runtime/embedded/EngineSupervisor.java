@@ -36,7 +36,7 @@ public final class EngineSupervisor implements AutoCloseable {
         this.engine = engine;
         this.attempt = attempt;
         this.retry = retry;
-        this.thread = Thread.ofVirtual().name("engine-keeper").unstarted(this::supervise);
+        this.thread = Thread.ofVirtual().name("engine-reconciler").unstarted(this::supervise);
     }
 
     /**
@@ -53,9 +53,9 @@ public final class EngineSupervisor implements AutoCloseable {
      * @param retry the delay after a failed attempt
      */
     static EngineSupervisor start(EmbeddedEngine engine, StartAttempt attempt, Duration retry) {
-        var keeper = new EngineSupervisor(engine, attempt, retry);
-        keeper.thread.start();
-        return keeper;
+        var supervisor = new EngineSupervisor(engine, attempt, retry);
+        supervisor.thread.start();
+        return supervisor;
     }
 
     private void supervise() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds and installs newer versions of the packages that Kaptan fetched: the embedded engine and
- * the {@link NetworkTools}. Programs that are installed on the host are left to its package
+ * the {@link NetworkToolsFetcher}. Programs that are installed on the host are left to its package
  * manager.
  */
 public final class EngineUpdater {
@@ -31,17 +31,20 @@ public final class EngineUpdater {
 
     private final Path directory;
     private final PackageDirectory engine;
-    private final NetworkTools tools;
+    private final NetworkToolsFetcher tools;
     private final List<String> aptSettings;
 
     /**
      * @param directory the engine directory of a cluster, which need not exist
      */
     public EngineUpdater(Path directory) {
-        this(directory, new NetworkTools(NetworkTools.directory(directory)), List.of());
+        this(
+                directory,
+                new NetworkToolsFetcher(NetworkToolsFetcher.directory(directory)),
+                List.of());
     }
 
-    EngineUpdater(Path directory, NetworkTools tools, List<String> aptSettings) {
+    EngineUpdater(Path directory, NetworkToolsFetcher tools, List<String> aptSettings) {
         this.directory = directory;
         this.engine = new PackageDirectory(directory.resolve(EngineDirectoryLayout.PROGRAMS));
         this.tools = tools;
@@ -150,7 +153,7 @@ public final class EngineUpdater {
 
     private void updateTools(AptPackageFetcher apt) throws IOException, InterruptedException {
         if (!tools.packages().newer().isEmpty()) {
-            try (var _ = DirectoryLock.acquire(NetworkTools.directory(directory))) {
+            try (var _ = DirectoryLock.acquire(NetworkToolsFetcher.directory(directory))) {
                 tools.install(apt);
             }
         }

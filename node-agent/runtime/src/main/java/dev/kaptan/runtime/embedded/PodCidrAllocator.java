@@ -2,7 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.runtime.host.KernelRoutes;
+import dev.kaptan.runtime.host.KernelRouteReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ record PodCidrAllocator(CidrClaims claims) {
         }
         Files.createDirectories(files.directory());
         var taken =
-                Stream.concat(KernelRoutes.read().stream(), rangesOfRunningEngines().stream())
+                Stream.concat(KernelRouteReader.read().stream(), rangesOfRunningEngines().stream())
                         .toList();
         var range = claims.claimFirst(CANDIDATES, taken, files.directory());
         if (range == null) {

@@ -1,7 +1,7 @@
 package dev.kaptan.runtime.kernel;
 
-import static dev.kaptan.runtime.kernel.ControlGroup.number;
-import static dev.kaptan.runtime.kernel.ControlGroup.value;
+import static dev.kaptan.runtime.kernel.ProcessCgroup.number;
+import static dev.kaptan.runtime.kernel.ProcessCgroup.value;
 
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
@@ -65,12 +65,12 @@ public final class CgroupStatsReader {
             var memory = group.directory("memory");
             var stat = Files.readString(memory.resolve("memory.stat"));
             boolean unified = group.isUnified();
-            var swap = unified ? ControlGroup.text(memory.resolve("memory.swap.current")) : "";
+            var swap = unified ? ProcessCgroup.text(memory.resolve("memory.swap.current")) : "";
             return new ExtendedContainerStats(
                     value(stat, unified ? "file" : "total_cache"),
                     unified
                             ? Long.parseLong(swap.isEmpty() ? "0" : swap.strip())
-                            : ControlGroup.valueOrZero(stat, "total_swap"),
+                            : ProcessCgroup.valueOrZero(stat, "total_swap"),
                     CpuThrottlingReader.throttling(group),
                     disks.of(group),
                     NetworkStatsReader.of(Files.readString(proc.resolve(pid + "/net/dev"))));
@@ -79,12 +79,12 @@ public final class CgroupStatsReader {
         }
     }
 
-    private @Nullable ControlGroup group(long pid, String containerId) throws IOException {
+    private @Nullable ProcessCgroup group(long pid, String containerId) throws IOException {
         var memberships = Files.readString(proc.resolve(pid + "/cgroup"));
-        return memberships.contains(containerId) ? new ControlGroup(root, memberships) : null;
+        return memberships.contains(containerId) ? new ProcessCgroup(root, memberships) : null;
     }
 
-    private static ContainerUsage version1(ControlGroup group, Instant at) throws IOException {
+    private static ContainerUsage version1(ProcessCgroup group, Instant at) throws IOException {
         Path memory = group.directory("memory");
         String stat = Files.readString(memory.resolve("memory.stat"));
         return usage(
@@ -95,7 +95,7 @@ public final class CgroupStatsReader {
                 value(stat, "total_rss"));
     }
 
-    private static ContainerUsage version2(ControlGroup group, Instant at) throws IOException {
+    private static ContainerUsage version2(ProcessCgroup group, Instant at) throws IOException {
         Path directory = group.directory("memory");
         String stat = Files.readString(directory.resolve("memory.stat"));
         String cpu = Files.readString(directory.resolve("cpu.stat"));

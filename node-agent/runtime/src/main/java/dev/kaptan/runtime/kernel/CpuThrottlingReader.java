@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.kernel;
 
-import static dev.kaptan.runtime.kernel.ControlGroup.valueOrZero;
+import static dev.kaptan.runtime.kernel.ProcessCgroup.valueOrZero;
 
 import dev.kaptan.runtime.ExtendedContainerStats.CpuThrottling;
 
@@ -14,19 +14,19 @@ final class CpuThrottlingReader {
     private CpuThrottlingReader() {}
 
     /** Returns null if there is no CPU limit. */
-    static @Nullable CpuThrottling throttling(ControlGroup group) throws IOException {
+    static @Nullable CpuThrottling throttling(ProcessCgroup group) throws IOException {
         var directory = group.find("cpu");
         if (directory == null) {
             return null;
         }
         boolean unified = group.isUnified();
         var limit =
-                ControlGroup.text(directory.resolve(unified ? "cpu.max" : "cpu.cfs_quota_us"))
+                ProcessCgroup.text(directory.resolve(unified ? "cpu.max" : "cpu.cfs_quota_us"))
                         .strip();
         if (limit.isEmpty() || limit.startsWith("max") || limit.startsWith("-")) {
             return null;
         }
-        var stat = ControlGroup.text(directory.resolve("cpu.stat"));
+        var stat = ProcessCgroup.text(directory.resolve("cpu.stat"));
         return new CpuThrottling(
                 valueOrZero(stat, "nr_periods"),
                 valueOrZero(stat, "nr_throttled"),

@@ -20,14 +20,14 @@ record DiskIoStatsReader(Path devices) {
     private static final String OPERATIONS = "operations ";
     private static final String BYTES = "bytes ";
 
-    List<DiskIoStats> of(ControlGroup group) throws IOException {
+    List<DiskIoStats> of(ProcessCgroup group) throws IOException {
         var counts = new TreeMap<String, Map<String, Long>>();
         var directory = group.find("blkio");
         if (directory == null) {
             return List.of();
         }
         if (group.isUnified()) {
-            readUnified(ControlGroup.text(directory.resolve("io.stat")), counts);
+            readUnified(ProcessCgroup.text(directory.resolve("io.stat")), counts);
         } else {
             read(directory.resolve("blkio.throttle.io_serviced"), OPERATIONS, counts);
             read(directory.resolve("blkio.throttle.io_service_bytes"), BYTES, counts);
@@ -57,7 +57,7 @@ record DiskIoStatsReader(Path devices) {
     /** Parses cgroup v1 lines like {@code 8:0 Read 12}, skipping the total for all devices. */
     private static void read(Path file, String what, Map<String, Map<String, Long>> counts)
             throws IOException {
-        for (var line : ControlGroup.text(file).lines().toList()) {
+        for (var line : ProcessCgroup.text(file).lines().toList()) {
             var fields = line.split(" ");
             if (fields.length == 3) {
                 of(counts, fields[0]).put(what + fields[1], Long.valueOf(fields[2]));

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.runtime.Subscription;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,7 +16,7 @@ final class InMemoryChangeNotifier {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    Subscription subscribe(Consumer<String> listener) {
+    RuntimeEventSubscription subscribe(Consumer<String> listener) {
         listeners.add(listener);
         listener.accept("");
         return () -> listeners.remove(listener);

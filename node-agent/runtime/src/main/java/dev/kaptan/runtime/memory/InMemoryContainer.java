@@ -50,7 +50,7 @@ record InMemoryContainer(
 
     /** Returns the container after a stop: it exits cleanly or is killed. */
     InMemoryContainer stopped(Instant now) {
-        return ended(now, behaviour.handlesStopSignal() ? 0 : 137, ExitCause.ENDED);
+        return ended(now, behaviour.handlesStopSignal() ? 0 : 137, ExitCause.EXITED);
     }
 
     InMemoryContainer ended(Instant now, int exitCode, ExitCause cause) {

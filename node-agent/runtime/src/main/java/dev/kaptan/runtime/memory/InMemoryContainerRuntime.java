@@ -21,6 +21,7 @@ import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.RuntimeEventSubscription;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeHandler;
 import dev.kaptan.runtime.RuntimeInfo;
@@ -28,7 +29,6 @@ import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
-import dev.kaptan.runtime.Subscription;
 
 import org.jspecify.annotations.Nullable;
 
@@ -383,7 +383,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Subscription onChange(Consumer<String> listener) {
+    public RuntimeEventSubscription onChange(Consumer<String> listener) {
         return changes.subscribe(listener);
     }
 

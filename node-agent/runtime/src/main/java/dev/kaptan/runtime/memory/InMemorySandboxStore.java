@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -42,13 +42,13 @@ final class InMemorySandboxStore {
                 id, new Sandbox(id, spec.pod(), spec.attempt(), true, address, spec.labels(), now));
     }
 
-    private Ipv4 allocateAddress() {
+    private Ipv4Address allocateAddress() {
         while (true) {
             AddressPool now = pool.get();
             if (now == null) {
                 throw ContainerRuntimeException.of(Kind.NETWORK, "the node has no pod CIDR yet");
             }
-            Ipv4 address = now.next();
+            Ipv4Address address = now.next();
             if (address == null) {
                 throw ContainerRuntimeException.of(
                         Kind.NETWORK, "no free pod address is left in " + now.range());
@@ -69,7 +69,7 @@ final class InMemorySandboxStore {
         boolean stopped = sandboxes.replace(id, before, after);
         String address = before.ip();
         if (stopped && address != null) {
-            Ipv4 free = Ipv4.parse(address);
+            Ipv4Address free = Ipv4Address.parse(address);
             pool.updateAndGet(now -> now == null ? null : now.released(free));
         }
         return stopped;

@@ -37,11 +37,11 @@ public record SimulatedBehavior(
 
     /** Runs until it is stopped, and handles the stop signal. */
     public static SimulatedBehavior runsForever() {
-        return new SimulatedBehavior(null, 0, ExitCause.ENDED, List.of(), true, null);
+        return new SimulatedBehavior(null, 0, ExitCause.EXITED, List.of(), true, null);
     }
 
     public static SimulatedBehavior exits(int exitCode, Duration after) {
-        return new SimulatedBehavior(after, exitCode, ExitCause.ENDED, List.of(), true, null);
+        return new SimulatedBehavior(after, exitCode, ExitCause.EXITED, List.of(), true, null);
     }
 
     public static SimulatedBehavior runsOutOfMemory(Duration after) {

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class AddressPoolTest {
     void skipsTheNetworkGatewayAndBroadcastAddresses() {
         List<String> given = new ArrayList<>();
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        for (Ipv4 next = pool.next(); next != null; next = pool.next()) {
+        for (Ipv4Address next = pool.next(); next != null; next = pool.next()) {
             given.add(next.toString());
             pool = pool.reserved(next);
         }
@@ -31,7 +31,7 @@ class AddressPoolTest {
     @Test
     void usesAReleasedAddressLast() {
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        Ipv4 first = pool.next();
+        Ipv4Address first = pool.next();
         pool = pool.reserved(first).released(first);
         for (int i = 0; i < 12; i++) {
             assertThat(pool.next()).isNotEqualTo(first);
@@ -42,8 +42,8 @@ class AddressPoolTest {
 
     @Test
     void freesAddressesTheEngineNoLongerLists() {
-        Ipv4 old = Ipv4.parse("10.244.3.5");
-        Ipv4 kept = Ipv4.parse("10.244.3.6");
+        Ipv4Address old = Ipv4Address.parse("10.244.3.5");
+        Ipv4Address kept = Ipv4Address.parse("10.244.3.6");
         AddressPool pool = AddressPool.of(RANGE, Set.of(old, kept));
         assertThat(pool.refreshed(Set.of(kept), pool.sequence()).leases()).containsOnlyKeys(kept);
     }
@@ -52,9 +52,9 @@ class AddressPoolTest {
     void keepsAddressesTheEngineCouldNotListYet() {
         AddressPool pool = AddressPool.of(RANGE, Set.of());
         long asOf = pool.sequence();
-        Ipv4 pending = pool.next();
+        Ipv4Address pending = pool.next();
         pool = pool.reserved(pending);
-        Ipv4 settled = pool.next();
+        Ipv4Address settled = pool.next();
         pool = pool.reserved(settled).confirmed(settled);
         assertThat(pool.refreshed(Set.of(), asOf).leases()).containsOnlyKeys(pending, settled);
         assertThat(pool.refreshed(Set.of(), pool.sequence()).leases()).containsOnlyKeys(pending);
@@ -65,9 +65,9 @@ class AddressPoolTest {
         long seed = System.nanoTime();
         var random = new SplittableRandom(seed);
         AddressPool pool = AddressPool.of(RANGE, Set.of());
-        List<Ipv4> live = new ArrayList<>();
+        List<Ipv4Address> live = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            Ipv4 next = pool.next();
+            Ipv4Address next = pool.next();
             if (random.nextInt(3) > 0 && next != null) {
                 assertThat(live).as("seed %d", seed).doesNotContain(next);
                 live.add(next);

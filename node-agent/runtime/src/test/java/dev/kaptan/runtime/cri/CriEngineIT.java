@@ -118,13 +118,13 @@ class CriEngineIT {
         }
     }
 
-    private static CriLogs logs(CriClient criClient, CriSettings settings) {
+    private static CriLogService logs(CriClient criClient, CriSettings settings) {
         var network =
                 new CniBridgeNetwork(settings.node(), (CniSettings.Bridge) settings.network());
         var starts = new StartLimiter(1);
-        var sandboxes = new CriSandboxes(criClient, settings, network, starts);
-        var containers = new CriContainers(criClient, settings, sandboxes, starts);
-        return new CriLogs(criClient, settings, containers, InstantSource.system());
+        var sandboxes = new CriSandboxClient(criClient, settings, network, starts);
+        var containers = new CriContainerClient(criClient, settings, sandboxes, starts);
+        return new CriLogService(criClient, settings, containers, InstantSource.system());
     }
 
     @Test

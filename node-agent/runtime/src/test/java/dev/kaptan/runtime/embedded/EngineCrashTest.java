@@ -71,10 +71,10 @@ class EngineCrashTest {
         var listener = Files.writeString(directory.resolve("Listener.java"), LISTENER);
         var java = Path.of(System.getProperty("java.home"), "bin/java");
         programs.write("containerd", "exec '%s' '%s' \"$@\"".formatted(java, listener));
-        try (var keeper =
+        try (var reconciler =
                 EngineSupervisor.start(
                         engine, () -> engine.start(step -> {}), Duration.ofMillis(100))) {
-            keeper.awaitFirstAttempt();
+            reconciler.awaitFirstAttempt();
             var first = process.find().orElseThrow();
             first.destroyForcibly();
             first.onExit().get();

@@ -20,7 +20,7 @@ class EngineSupervisorTest {
     void retriesAndReportsAnyFailure() throws Exception {
         var attempts = new CountDownLatch(3);
         var engine = new EmbeddedEngine(EngineSettings.of(directory, List.of("a")));
-        try (var keeper =
+        try (var reconciler =
                 EngineSupervisor.start(
                         engine,
                         () -> {
@@ -28,7 +28,7 @@ class EngineSupervisorTest {
                             throw new IllegalStateException("unexpected");
                         },
                         Duration.ofMillis(1))) {
-            keeper.awaitFirstAttempt();
+            reconciler.awaitFirstAttempt();
             assertThat(attempts.await(1, TimeUnit.MINUTES)).isTrue();
         }
         assertThat(EmbeddedEngine.waitReason(directory)).isNotNull();

@@ -30,7 +30,7 @@ class FetchedPackagesTest {
     private FakeAptRepository mirror;
     private List<String> settings;
     private Path programs;
-    private NetworkTools tools;
+    private NetworkToolsFetcher tools;
     private EngineUpdater updates;
 
     @BeforeEach
@@ -42,7 +42,9 @@ class FetchedPackagesTest {
         Files.createDirectories(directory.resolve("host/lists/partial"));
         var engine = directory.resolve("engine");
         programs = engine.resolve("programs");
-        tools = new NetworkTools(NetworkTools.directory(engine), "iptables"::equals, settings);
+        tools =
+                new NetworkToolsFetcher(
+                        NetworkToolsFetcher.directory(engine), "iptables"::equals, settings);
         updates = new EngineUpdater(engine, tools, settings);
     }
 

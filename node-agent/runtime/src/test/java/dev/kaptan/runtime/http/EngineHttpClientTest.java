@@ -162,7 +162,7 @@ class EngineHttpClientTest {
                             EngineHttpException.class,
                             rejection -> {
                                 assertThat(rejection.status()).isEqualTo(409);
-                                assertThat(DockerErrors.message(rejection))
+                                assertThat(DockerErrorMessages.message(rejection))
                                         .isEqualTo("not running");
                             });
         }

@@ -35,7 +35,7 @@ class ScriptedLifetimeTest {
         assertThat(runtime.container(id).state())
                 .isEqualTo(
                         new ContainerState.Exited(
-                                START, START.plusSeconds(10), 4, ExitCause.ENDED, ""));
+                                START, START.plusSeconds(10), 4, ExitCause.EXITED, ""));
     }
 
     @Test

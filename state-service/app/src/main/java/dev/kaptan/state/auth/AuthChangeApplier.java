@@ -85,8 +85,8 @@ final class AuthChangeApplier {
     }
 
     private static AuthState revokeRole(AuthState state, String name, String role) {
-        boolean rootsOwn = name.equals(User.ROOT) && role.equals(Role.ROOT);
-        require(!state.enabled() || !rootsOwn, AuthError.INVALID_MANAGEMENT);
+        boolean isRootRoleOfRoot = name.equals(User.ROOT) && role.equals(Role.ROOT);
+        require(!state.enabled() || !isRootRoleOfRoot, AuthError.INVALID_MANAGEMENT);
         var user = state.user(name);
         require(user.roles().contains(role), AuthError.ROLE_NOT_GRANTED);
         return state.withUser(without(user, role));

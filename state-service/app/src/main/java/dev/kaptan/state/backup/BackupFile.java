@@ -80,7 +80,7 @@ public record BackupFile(Path path) {
      */
     public static void write(StoreSnapshot snapshot, OutputStream target) throws IOException {
         var digest = sha256();
-        var counted = new CountingStream(new DigestOutputStream(target, digest));
+        var counted = new ByteCountingOutputStream(new DigestOutputStream(target, digest));
         snapshot.writeTo(counted);
         counted.write(new byte[Math.floorMod(-counted.count(), BLOCK_BYTES)]);
         target.write(digest.digest());
@@ -88,7 +88,7 @@ public record BackupFile(Path path) {
 
     /** Returns the number of bytes that {@link #write} writes. Takes as long as writing. */
     public static long size(StoreSnapshot snapshot) throws IOException {
-        var counted = new CountingStream(OutputStream.nullOutputStream());
+        var counted = new ByteCountingOutputStream(OutputStream.nullOutputStream());
         write(snapshot, counted);
         return counted.count();
     }

@@ -28,14 +28,14 @@ import java.util.concurrent.Semaphore;
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
-    private final OwnershipQueue queue;
+    private final LockAndElectionQueue queue;
     private final KvService kv;
     private final WatchHub hub;
     private final ResponseHeaderFactory headers;
     private final UnaryCallRunner calls;
 
     ElectionService(
-            OwnershipQueue queue,
+            LockAndElectionQueue queue,
             KvService kv,
             WatchHub hub,
             ResponseHeaderFactory headers,
@@ -128,7 +128,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
             ServerCallStreamObserver<LeaderResponse> client,
             Semaphore changes) {
         try (var watcher = hub.subscribe(changes::release)) {
-            watcher.watch(OwnershipQueue.range(request.getName()), 0);
+            watcher.watch(LockAndElectionQueue.range(request.getName()), 0);
             for (long reported = 0; !Context.current().isCancelled(); awaitChange(changes)) {
                 watcher.take();
                 var leader = leader(request.getName());
@@ -153,17 +153,17 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     /** Returns the current leader. The response has no key if there is none. */
     private LeaderResponse leader(ByteString name) {
-        var first = kv.range(OwnershipQueue.first(name));
+        var first = kv.range(LockAndElectionQueue.first(name));
         var response = LeaderResponse.newBuilder().setHeader(first.getHeader());
         first.getKvsList().forEach(response::setKv);
         return response.build();
     }
 
-    private static OwnershipQueue.QueueEntry toEntry(boolean given, LeaderKey leader) {
+    private static LockAndElectionQueue.QueueEntry toEntry(boolean given, LeaderKey leader) {
         if (!given) {
             throw electionError("\"leader\" field must be provided");
         }
-        return new OwnershipQueue.QueueEntry(
+        return new LockAndElectionQueue.QueueEntry(
                 leader.getName(), leader.getKey(), leader.getRev(), leader.getLease());
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.state.grpc;
 
 import dev.kaptan.state.auth.AuthTokenStore;
-import dev.kaptan.state.http.SharedPortNegotiator;
+import dev.kaptan.state.http.SharedPortProtocolNegotiator;
 import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.store.StateStore;
 import dev.kaptan.state.store.StoreStateMachine;
@@ -60,9 +60,9 @@ public final class GrpcServer implements AutoCloseable {
     private static final Duration TOKEN_TTL = Duration.ofMinutes(5);
 
     /** Creates the token store and subscribes it to the entries that the state machine applies. */
-    public static AuthTokenStore createTokenStore(StoreStateMachine host) {
+    public static AuthTokenStore createTokenStore(StoreStateMachine stateMachine) {
         var tokens = new AuthTokenStore(Clock.systemUTC(), TOKEN_TTL);
-        host.addListener(TokenIssuer.listener(tokens));
+        stateMachine.addListener(TokenIssuer.listener(tokens));
         return tokens;
     }
 
@@ -87,7 +87,7 @@ public final class GrpcServer implements AutoCloseable {
         var authorizer = new CallAuthorizer(store, tokens);
         quotaBytes = settings.quotaBytes();
         var quota = new StorageQuota(store, quotaBytes);
-        var office = new TokenIssuer(store, Clock.systemUTC());
+        var tokenIssuer = new TokenIssuer(store, Clock.systemUTC());
         watches = new WatchService(store, hub, authorizer, headers, executor);
         requiredLeader = new RequireLeaderInterceptor(store::leader);
         var builder =
@@ -98,7 +98,7 @@ public final class GrpcServer implements AutoCloseable {
                         .permitKeepAliveWithoutCalls(true);
         var kv = new KvService(store, authorizer, quota, headers, calls);
         var leases = new LeaseService(store, lessor, authorizer, quota, headers, calls, random);
-        var queue = new OwnershipQueue(kv, leases, hub);
+        var queue = new LockAndElectionQueue(kv, leases, hub);
         var services =
                 List.<BindableService>of(
                         kv,
@@ -108,12 +108,12 @@ public final class GrpcServer implements AutoCloseable {
                         new ElectionService(queue, kv, hub, headers, calls),
                         new MaintenanceService(store, authorizer, quota, headers, calls),
                         new ClusterService(store, authorizer, headers, calls, url(settings)),
-                        new AuthService(store, authorizer, office, headers, calls));
+                        new AuthService(store, authorizer, tokenIssuer, headers, calls));
         var credentials = CallerCredentials.interceptor(store);
         addServices(builder, services, credentials);
         var tls = settings.tls();
         builder.protocolNegotiator(
-                new SharedPortNegotiator(
+                new SharedPortProtocolNegotiator(
                         tls == null ? null : sslContext(tls),
                         new StatusEndpoints(store, metrics),
                         executor));

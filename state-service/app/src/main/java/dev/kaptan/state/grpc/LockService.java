@@ -15,11 +15,11 @@ import io.grpc.stub.StreamObserver;
 /** etcd's v3lock service. The owner of the oldest key under the lock name holds the lock. */
 final class LockService extends LockGrpc.LockImplBase {
 
-    private final OwnershipQueue queue;
+    private final LockAndElectionQueue queue;
     private final KvService kv;
     private final UnaryCallRunner calls;
 
-    LockService(OwnershipQueue queue, KvService kv, UnaryCallRunner calls) {
+    LockService(LockAndElectionQueue queue, KvService kv, UnaryCallRunner calls) {
         this.queue = queue;
         this.kv = kv;
         this.calls = calls;

@@ -1,7 +1,7 @@
 package dev.kaptan.state.log;
 
 /** A membership that rejects every change. */
-enum FixedMembership implements Membership {
+enum FixedMembership implements MembershipOperations {
     INSTANCE;
 
     @Override

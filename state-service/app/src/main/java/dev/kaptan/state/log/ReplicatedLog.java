@@ -82,10 +82,10 @@ public interface ReplicatedLog<R> extends AutoCloseable {
         return status().appliedIndex();
     }
 
-    Membership membership();
+    MembershipOperations membership();
 
-    default PeerTraffic peerTraffic() {
-        return PeerTraffic.NONE;
+    default PeerTrafficStats peerTraffic() {
+        return PeerTrafficStats.NONE;
     }
 
     /** Returns the current Raft term. Cheap to call. */

@@ -54,13 +54,6 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
                 && Arrays.equals(start, 0, start.length, end, 0, start.length);
     }
 
-    public boolean overlaps(KeyRange other) {
-        return !isEmpty()
-                && !other.isEmpty()
-                && (end == null || Arrays.compareUnsigned(other.start, end) < 0)
-                && (other.end == null || Arrays.compareUnsigned(start, other.end) < 0);
-    }
-
     public boolean isEmpty() {
         return end != null && Arrays.compareUnsigned(start, end) >= 0;
     }

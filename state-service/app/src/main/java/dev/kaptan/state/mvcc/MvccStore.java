@@ -93,10 +93,10 @@ public final class MvccStore {
      */
     public MvccStore withRevisionBump(long by) {
         var head = new Revision(revision() + by, state.head().keys(), List.of());
-        var leapt =
+        var bumped =
                 new MvccState(
                         head, state.leases(), state.attachments(), state.auth(), state.alarms());
-        return restored(new RevisionHistory(head), leapt, size.live());
+        return restored(new RevisionHistory(head), bumped, size.live());
     }
 
     /**

@@ -32,7 +32,7 @@ final class MvccTransaction {
             // As in etcd, a put reports a missing lease before a missing key.
             case KvOperation.Put put when put.lease() != 0 -> requireLease(put.lease());
             case KvOperation.Txn txn when txn.hasSeveralOperations() ->
-                    new TxnPreconditions(base, revisionSource).check(txn);
+                    new TxnPreconditionChecker(base, revisionSource).check(txn);
             case KvOperation.Put put -> {}
             case KvOperation.Txn txn -> {}
             case KvOperation.Range range -> {}

@@ -30,15 +30,16 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress)
     }
 
     @Override
-    public RunningEngine start(StoreStateMachine host) throws IOException {
+    public RunningEngine start(StoreStateMachine stateMachine) throws IOException {
         var lessor = new Lessor(System::nanoTime);
         // Leases must not expire here until Raft reports this member as the leader.
         lessor.leading(false);
-        host.addListener(lessor);
-        host.setQueryHandler(request -> ForwardingLeaseTracker.handleRequest(lessor, request));
+        stateMachine.addListener(lessor);
+        stateMachine.setQueryHandler(
+                request -> ForwardingLeaseTracker.handleRequest(lessor, request));
         var lock = new DataDirectoryLock(settings.directory());
         try {
-            var log = new RatisLog<>(settings, host, progress);
+            var log = new RatisLog<>(settings, stateMachine, progress);
             return new RunningEngine(
                     log, new ForwardingLeaseTracker(lessor, log), () -> stop(log, lock));
         } catch (IOException | RuntimeException e) {

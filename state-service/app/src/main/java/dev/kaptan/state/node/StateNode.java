@@ -44,7 +44,7 @@ public final class StateNode implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("state-timer").daemon().factory());
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    private final StoreStateMachine host = new StoreStateMachine();
+    private final StoreStateMachine stateMachine = new StoreStateMachine();
     private final WatchHub hub = new WatchHub();
     private final LeaderChangeCounter leaderChanges = new LeaderChangeCounter();
     private final List<Runnable> opened = new ArrayList<>();
@@ -64,13 +64,13 @@ public final class StateNode implements AutoCloseable {
             HistoryRetention retention,
             Supplier<String> metrics)
             throws IOException {
-        host.addListener(hub);
-        var tokens = GrpcServer.createTokenStore(host);
+        stateMachine.addListener(hub);
+        var tokens = GrpcServer.createTokenStore(stateMachine);
         try {
-            var running = engine.start(host);
+            var running = engine.start(stateMachine);
             opened.add(running.stop());
             leases = running.leases();
-            store = new StateStore(running.log(), host, executor);
+            store = new StateStore(running.log(), stateMachine, executor);
             self = store.status().self().id();
             server =
                     new GrpcServer(

@@ -15,7 +15,7 @@ public interface StorageEngine {
      * Loads the data into the state machine, whose listeners are already registered, and keeps it
      * up to date.
      */
-    RunningEngine start(StoreStateMachine host) throws IOException;
+    RunningEngine start(StoreStateMachine stateMachine) throws IOException;
 
     /** A started engine. {@code stop} stops it and is idempotent. */
     record RunningEngine(

@@ -39,9 +39,9 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     private static final long UNRESPONSIVE_MILLIS = 1_000;
 
     private final AwaitForSignal signal = new StickySignal();
-    private final RemoteWaiters waiters;
+    private final FollowerWaitTracker waiters;
     private final PeerTrafficMeter trafficMeter;
-    private final FollowerCatchUpState catchUpState;
+    private final FollowerStartupTracker catchUpState;
     private volatile long notifiedCommit = -1;
 
     /** This and the next field are accessed only by the appender thread. */
@@ -53,12 +53,12 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
             RaftServer.Division server,
             LeaderState leaderState,
             FollowerInfo follower,
-            RemoteWaiters waiters,
+            FollowerWaitTracker waiters,
             PeerTrafficMeter trafficMeter) {
         super(server, new MeteredLeaderState(leaderState, trafficMeter), follower);
         this.waiters = waiters;
         this.trafficMeter = trafficMeter;
-        this.catchUpState = new FollowerCatchUpState(new RaftGroupView(server), follower);
+        this.catchUpState = new FollowerStartupTracker(new RaftGroupView(server), follower);
     }
 
     @Override

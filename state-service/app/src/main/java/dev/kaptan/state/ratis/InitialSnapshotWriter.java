@@ -36,7 +36,7 @@ public final class InitialSnapshotWriter {
         SnapshotDirectory.writeFile(host.resolve(name), TermIndex.valueOf(TERM, INDEX), state);
         var meta = current.resolve("raft-meta");
         Files.writeString(meta, "term=%d%nvotedFor=%n".formatted(TERM));
-        ClusterToken.write(directory, clusterToken);
+        ClusterTokenFile.write(directory, clusterToken);
         for (var path : new Path[] {meta, current, group, directory}) {
             Fsync.sync(path);
         }

@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Runs AppendEntries and peer calls on the connection's own thread. Ratis only validates entries
- * there, and {@link PeerService} moves blocking calls to other threads. All other calls may block
- * and get their own thread.
+ * there, and {@link PeerCallService} moves blocking calls to other threads. All other calls may
+ * block and get their own thread.
  */
 final class InlineExecutorSupplier implements ServerCallExecutorSupplier {
 

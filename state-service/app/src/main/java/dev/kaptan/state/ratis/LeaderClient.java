@@ -15,24 +15,24 @@ final class LeaderClient {
 
     private final RaftGroupView raft;
     private final PeerClient peers;
-    private final PeerService.CallHandler localHandler;
+    private final PeerCallService.CallHandler localHandler;
 
     /**
      * @param localHandler handles calls when this member is the leader
      */
-    LeaderClient(RaftGroupView raft, PeerClient peers, PeerService.CallHandler localHandler) {
+    LeaderClient(RaftGroupView raft, PeerClient peers, PeerCallService.CallHandler localHandler) {
         this.raft = raft;
         this.peers = peers;
         this.localHandler = localHandler;
     }
 
     /** Sends an idempotent call and retries until the leader responds or the deadline passes. */
-    BytesReader callWithRetry(PeerCall call, byte[] content, Deadline deadline) {
+    BytesReader callWithRetry(PeerCallType call, byte[] content, Deadline deadline) {
         return callWithRetry(call, content, deadline, e -> true);
     }
 
     /** Sends a non-idempotent call. Retries only when it has certainly not been executed. */
-    BytesReader callAtMostOnce(PeerCall call, byte[] content, Deadline deadline) {
+    BytesReader callAtMostOnce(PeerCallType call, byte[] content, Deadline deadline) {
         return callWithRetry(
                 call,
                 content,
@@ -45,7 +45,7 @@ final class LeaderClient {
      * only if the leader certainly did not receive the call.
      */
     CompletableFuture<byte[]> call(
-            RaftPeerId leader, PeerCall call, byte[] content, Duration timeout) {
+            RaftPeerId leader, PeerCallType call, byte[] content, Duration timeout) {
         if (leader.equals(raft.self())) {
             return localHandler
                     .handle(call, content)
@@ -59,7 +59,7 @@ final class LeaderClient {
     }
 
     private BytesReader callWithRetry(
-            PeerCall call,
+            PeerCallType call,
             byte[] content,
             Deadline deadline,
             Predicate<ReplicatedLogException> retryable) {
@@ -75,7 +75,7 @@ final class LeaderClient {
         }
     }
 
-    private BytesReader attempt(PeerCall call, byte[] content, Deadline deadline) {
+    private BytesReader attempt(PeerCallType call, byte[] content, Deadline deadline) {
         @Nullable RaftPeerId leader = raft.leader();
         if (leader == null) {
             throw ReplicatedLogException.noLeader(null);

@@ -85,16 +85,17 @@ final class LogSegmentVerifier {
         long last = covered;
         for (var file : needed) {
             if (file.first() > last + 1) {
-                throw CorruptFileError.of(
+                throw CorruptFileExceptions.of(
                         file.path(), "entry " + (last + 1) + " is missing before it");
             }
             if (file != needed.getFirst() && file.first() != last + 1) {
-                throw CorruptFileError.of(file.path(), "it repeats entries of the file before it");
+                throw CorruptFileExceptions.of(
+                        file.path(), "it repeats entries of the file before it");
             }
             last = verify(file, acknowledged);
         }
         if (Math.max(last, covered) < acknowledged) {
-            throw CorruptFileError.of(
+            throw CorruptFileExceptions.of(
                     files.isEmpty() ? directory : files.getLast().path(),
                     "it ends with entry %d although entry %d was acknowledged"
                             .formatted(last, acknowledged));
@@ -147,20 +148,20 @@ final class LogSegmentVerifier {
     private static long verifyClosed(LogSegment file, long last) throws IOException {
         try (var content = LogSegmentReader.open(file.path())) {
             if (!content.hasHeader()) {
-                throw CorruptFileError.of(file.path(), "its header is broken");
+                throw CorruptFileExceptions.of(file.path(), "its header is broken");
             }
             int position = LogSegmentReader.HEADER.length;
             for (long index = file.first(); index <= last; index++) {
                 var entry = content.entryAt(position);
                 if (entry == null || entry.index() != index) {
-                    throw CorruptFileError.of(
+                    throw CorruptFileExceptions.of(
                             file.path(),
                             "entry " + index + " at byte " + position + " is incomplete");
                 }
                 position = entry.end();
             }
             if (!content.isBlankFrom(position)) {
-                throw CorruptFileError.of(file.path(), "it has data after its last entry");
+                throw CorruptFileExceptions.of(file.path(), "it has data after its last entry");
             }
             return last;
         }
@@ -175,11 +176,11 @@ final class LogSegmentVerifier {
                 if (content.isBlankFrom(0)) {
                     return last;
                 }
-                throw CorruptFileError.of(file.path(), "its header is broken");
+                throw CorruptFileExceptions.of(file.path(), "its header is broken");
             }
             for (var entry = content.entryAt(end); entry != null; entry = content.entryAt(end)) {
                 if (entry.index() != last + 1) {
-                    throw CorruptFileError.of(
+                    throw CorruptFileExceptions.of(
                             file.path(), "entry " + (last + 1) + " is missing from it");
                 }
                 last = entry.index();
@@ -189,7 +190,7 @@ final class LogSegmentVerifier {
                 return last;
             }
             if (last < acknowledged || content.hasCompleteEntryAfter(end)) {
-                throw CorruptFileError.of(
+                throw CorruptFileExceptions.of(
                         file.path(), "entry " + (last + 1) + " at byte " + end + " is incomplete");
             }
         }

@@ -160,7 +160,7 @@ final class MemberBootstrap {
             throws IOException {
         try {
             var response =
-                    peers.call(other.address(), PeerCall.MEMBERS, EMPTY_PAYLOAD, PROBE_TIMEOUT)
+                    peers.call(other.address(), PeerCallType.MEMBERS, EMPTY_PAYLOAD, PROBE_TIMEOUT)
                             .get(PROBE_TIMEOUT.toMillis() + 500, TimeUnit.MILLISECONDS);
             return MemberList.read(PeerResponseCodec.read(response));
         } catch (ExecutionException e) {

@@ -40,7 +40,7 @@ final class MembershipCoordinator {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RaftGroupView raft;
-    private final LocalRatisClient calls;
+    private final LocalRatisClient client;
     private final Supplier<MemberList> members;
     private final Consumer<byte[]> append;
     private final RandomGenerator random;
@@ -51,12 +51,12 @@ final class MembershipCoordinator {
      */
     MembershipCoordinator(
             RaftGroupView raft,
-            LocalRatisClient calls,
+            LocalRatisClient client,
             Supplier<MemberList> members,
             Consumer<byte[]> append,
             RandomGenerator random) {
         this.raft = raft;
-        this.calls = calls;
+        this.client = client;
         this.members = members;
         this.append = append;
         this.random = random;
@@ -64,7 +64,7 @@ final class MembershipCoordinator {
 
     long add(String peerUrl, boolean learner) {
         return exclusively(() -> {
-            var address = PeerUrl.address(peerUrl);
+            var address = PeerUrlParser.address(peerUrl);
             requireUnused(address, peerUrl);
             long learners =
                     members.get().known().stream().filter(each -> each.member().learner()).count();
@@ -144,7 +144,7 @@ final class MembershipCoordinator {
 
     void updatePeerUrl(long id, String peerUrl) {
         exclusively(() -> {
-            var address = PeerUrl.address(peerUrl);
+            var address = PeerUrlParser.address(peerUrl);
             var known = findMember(id);
             if (known.address().equals(address)) {
                 return null;
@@ -173,7 +173,7 @@ final class MembershipCoordinator {
     void transfer(RaftPeerId to, Duration timeout) {
         try {
             var reply =
-                    calls.transferLeadership(to, timeout)
+                    client.transferLeadership(to, timeout)
                             .get(timeout.toMillis() + 500, TimeUnit.MILLISECONDS);
             if (!reply.isSuccess()) {
                 throw rejection(Reason.TRANSFER_TIMED_OUT, String.valueOf(reply.getException()));
@@ -225,7 +225,7 @@ final class MembershipCoordinator {
         RaftClientReply reply;
         try {
             reply =
-                    calls.reconfigure(
+                    client.reconfigure(
                                     raft.voters(),
                                     raft.learners(),
                                     withPriority(voters, priority),

@@ -25,25 +25,27 @@ public final class OfflineLogReader {
      * @param directory the member's data directory, holding one cluster's data
      * @throws IOException if the directory is in use, holds no such data or has a corrupt file
      */
-    public static void replay(Path directory, ReplicatedStateMachine<?> host) throws IOException {
+    public static void replay(Path directory, ReplicatedStateMachine<?> stateMachine)
+            throws IOException {
         var group = group(directory);
-        var whole = new RosterStateMachine<>(host);
+        var rosterStateMachine = new RosterStateMachine<>(stateMachine);
         try (var _ = new DataDirectoryLock(directory);
                 var metadataBackup = new RaftMetadataBackup(group)) {
             var current = group.resolve("current");
             var log = LogSegmentVerifier.of(current);
-            var covered = SnapshotDirectory.restore(group.resolve("sm"), whole, log);
+            var covered = SnapshotDirectory.restore(group.resolve("sm"), rosterStateMachine, log);
             long index = covered == null ? -1 : covered.getIndex();
             log.verify(index, metadataBackup.applied());
             // List the files again, because verification removed purge leftovers.
-            LogSegmentVerifier.of(current).replay(index, entry -> apply(entry, whole));
+            LogSegmentVerifier.of(current).replay(index, entry -> apply(entry, rosterStateMachine));
         }
     }
 
-    private static void apply(byte[] logged, RosterStateMachine<?> host) throws IOException {
+    private static void apply(byte[] logged, RosterStateMachine<?> stateMachine)
+            throws IOException {
         var entry = LogEntryProto.parseFrom(logged);
         if (entry.hasStateMachineLogEntry()) {
-            host.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
+            stateMachine.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
         }
     }
 

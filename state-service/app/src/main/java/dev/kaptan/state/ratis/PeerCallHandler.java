@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Handles peer calls from other members, and this member's own calls when it is the leader. */
-final class PeerCallHandler implements PeerService.CallHandler {
+final class PeerCallHandler implements PeerCallService.CallHandler {
 
     /**
      * How long to wait for a quorum to confirm the member list. Well below the starting member's
@@ -36,11 +36,11 @@ final class PeerCallHandler implements PeerService.CallHandler {
 
         LocalRatisClient calls();
 
-        ClusterDiskSpace diskSpace();
+        ClusterDiskSpaceChecker diskSpace();
 
         CoalescedCall<Long> readIndexAsLeader();
 
-        RemoteWaiters waiters();
+        FollowerWaitTracker waiters();
 
         byte[] query(byte[] request);
 
@@ -69,12 +69,12 @@ final class PeerCallHandler implements PeerService.CallHandler {
     }
 
     @Override
-    public CompletionStage<byte[]> handle(PeerCall call, byte[] content) {
+    public CompletionStage<byte[]> handle(PeerCallType call, byte[] content) {
         return switch (call) {
             case PROPOSE -> propose(content);
             case READ_INDEX -> readIndex();
             case TERM -> completed(number(dependencies.raft().term()));
-            case ASK -> query(content);
+            case QUERY -> query(content);
             case MEMBERS -> members();
             case JOIN -> {
                 dependencies.forwardJoin(peer(content));
@@ -85,7 +85,7 @@ final class PeerCallHandler implements PeerService.CallHandler {
                 yield completed(new byte[0]);
             }
             case CHANGE -> completed(dependencies.membership().execute(content));
-            case NO_ROOM -> {
+            case DISK_FULL -> {
                 dependencies.diskSpace().onFollowerDiskFull(peer(content));
                 yield completed(new byte[0]);
             }

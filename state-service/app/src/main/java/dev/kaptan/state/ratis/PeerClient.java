@@ -44,7 +44,7 @@ final class PeerClient implements AutoCloseable {
 
     /** Requests a member's current term, which it returns immediately in any state. */
     CompletableFuture<Long> term(String address, Duration timeout) {
-        return call(address, PeerCall.TERM, EMPTY_PAYLOAD, timeout)
+        return call(address, PeerCallType.TERM, EMPTY_PAYLOAD, timeout)
                 .thenApply(response -> PeerResponseCodec.read(response).number());
     }
 
@@ -53,7 +53,7 @@ final class PeerClient implements AutoCloseable {
      * been executed.
      */
     CompletableFuture<byte[]> call(
-            String address, PeerCall call, byte[] content, Duration timeout) {
+            String address, PeerCallType call, byte[] content, Duration timeout) {
         // Start in the root context; otherwise gRPC would cancel this call when the inbound call
         // ends.
         var outer = Context.ROOT.attach();
@@ -65,7 +65,7 @@ final class PeerClient implements AutoCloseable {
     }
 
     private CompletableFuture<byte[]> start(
-            String address, PeerCall call, byte[] content, Duration timeout) {
+            String address, PeerCallType call, byte[] content, Duration timeout) {
         var response = new CompletableFuture<byte[]>();
         var withDeadline = options.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         Futures.addCallback(
@@ -120,9 +120,9 @@ final class PeerClient implements AutoCloseable {
         return channel;
     }
 
-    private byte[] request(PeerCall call, byte[] content) {
+    private byte[] request(PeerCallType call, byte[] content) {
         var uuid = group.getUuid();
-        return ByteBuffer.allocate(PeerService.HEADER_BYTES + content.length)
+        return ByteBuffer.allocate(PeerCallService.HEADER_BYTES + content.length)
                 .putLong(uuid.getMostSignificantBits())
                 .putLong(uuid.getLeastSignificantBits())
                 .put((byte) call.ordinal())

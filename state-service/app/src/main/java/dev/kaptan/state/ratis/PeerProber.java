@@ -45,7 +45,7 @@ final class PeerProber {
 
     private void probe(long member, String address) {
         long begin = System.nanoTime();
-        peers.term(address, ReadIndex.TIMEOUT)
+        peers.term(address, ReadIndexResolver.TIMEOUT)
                 .whenComplete((term, failure) -> {
                     if (failure == null) {
                         trafficMeter.recordProbeSuccess(member, System.nanoTime() - begin);

@@ -1,6 +1,6 @@
 package dev.kaptan.state.ratis;
 
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.PeerTrafficStats;
 
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.io.grpc.ClientStreamTracer;
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
  * Counts the bytes on the peer port and of calls to other peers. Ratis does not expose its
  * connections, so the leader's traffic is counted by message.
  */
-final class PeerTrafficMeter implements PeerTraffic {
+final class PeerTrafficMeter implements PeerTrafficStats {
 
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();

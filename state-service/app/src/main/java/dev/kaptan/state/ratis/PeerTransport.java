@@ -27,8 +27,8 @@ import javax.net.ssl.SSLException;
  */
 final class PeerTransport {
 
-    private static final String DISK_SPACE_KEY = ClusterDiskSpace.class.getName();
-    private static final String WAITERS_KEY = RemoteWaiters.class.getName();
+    private static final String DISK_SPACE_KEY = ClusterDiskSpaceChecker.class.getName();
+    private static final String WAITERS_KEY = FollowerWaitTracker.class.getName();
     private static final String TRAFFIC_METER_KEY = PeerTrafficMeter.class.getName();
 
     private PeerTransport() {}
@@ -52,14 +52,14 @@ final class PeerTransport {
 
     private static final class PeerRpcFactory extends GrpcFactory {
 
-        private final ClusterDiskSpace diskSpace;
-        private final RemoteWaiters waiters;
+        private final ClusterDiskSpaceChecker diskSpace;
+        private final FollowerWaitTracker waiters;
         private final PeerTrafficMeter trafficMeter;
 
         PeerRpcFactory(Parameters parameters) {
             super(parameters);
-            this.diskSpace = parameters.getNonNull(DISK_SPACE_KEY, ClusterDiskSpace.class);
-            this.waiters = parameters.getNonNull(WAITERS_KEY, RemoteWaiters.class);
+            this.diskSpace = parameters.getNonNull(DISK_SPACE_KEY, ClusterDiskSpaceChecker.class);
+            this.waiters = parameters.getNonNull(WAITERS_KEY, FollowerWaitTracker.class);
             this.trafficMeter = parameters.getNonNull(TRAFFIC_METER_KEY, PeerTrafficMeter.class);
         }
 
@@ -80,16 +80,16 @@ final class PeerTransport {
     /** Returns the Ratis parameters of the peer transport; empty for a member without peers. */
     static Parameters parameters(
             RatisSettings.@Nullable TransportSettings transport,
-            PeerService service,
-            ClusterDiskSpace diskSpace,
-            RemoteWaiters waiters,
+            PeerCallService service,
+            ClusterDiskSpaceChecker diskSpace,
+            FollowerWaitTracker waiters,
             PeerTrafficMeter trafficMeter) {
         var parameters = new Parameters();
         if (transport == null) {
             return parameters;
         }
-        parameters.put(DISK_SPACE_KEY, diskSpace, ClusterDiskSpace.class);
-        parameters.put(WAITERS_KEY, waiters, RemoteWaiters.class);
+        parameters.put(DISK_SPACE_KEY, diskSpace, ClusterDiskSpaceChecker.class);
+        parameters.put(WAITERS_KEY, waiters, FollowerWaitTracker.class);
         parameters.put(TRAFFIC_METER_KEY, trafficMeter, PeerTrafficMeter.class);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 final class Proposer<R> {
 
     private final RaftGroupView raft;
-    private final LocalRatisClient calls;
+    private final LocalRatisClient client;
     private final LeaderClient leaderClient;
     private final PendingProposals<R> proposals;
     private final RatisStateMachineAdapter<R> adapter;
@@ -29,13 +29,13 @@ final class Proposer<R> {
      */
     Proposer(
             RaftGroupView raft,
-            LocalRatisClient calls,
+            LocalRatisClient client,
             LeaderClient leaderClient,
             PendingProposals<R> proposals,
             RatisStateMachineAdapter<R> adapter,
             Executor executor) {
         this.raft = raft;
-        this.calls = calls;
+        this.client = client;
         this.leaderClient = leaderClient;
         this.proposals = proposals;
         this.adapter = adapter;
@@ -90,11 +90,15 @@ final class Proposer<R> {
     private CompletableFuture<AppendOutcome> sendTo(
             RaftPeerId leader, Proposal<R> proposal, byte[] entry, Deadline deadline) {
         if (leader.equals(raft.self())) {
-            return calls.append(new ProposedEntry(entry), proposals.proposer(), proposal.callId());
+            return client.append(new ProposedEntry(entry), proposals.proposer(), proposal.callId());
         }
         var content = PeerCallHandler.proposal(proposals.proposer(), proposal.callId(), entry);
         return leaderClient
-                .call(leader, PeerCall.PROPOSE, content, Duration.ofMillis(deadline.millisLeft()))
+                .call(
+                        leader,
+                        PeerCallType.PROPOSE,
+                        content,
+                        Duration.ofMillis(deadline.millisLeft()))
                 .handle(Proposer::outcome);
     }
 

@@ -91,8 +91,8 @@ final class RaftMetadataBackup implements AutoCloseable {
             long term = term(backupRecord.metadata()) + TERM_SAFETY_MARGIN;
             LOG.warn(
                     "{} differs from its backup; this member continues in term {}", metadata, term);
-            var mended = "term=%d\nvotedFor=\n".formatted(term);
-            replace(metadata, mended.getBytes(StandardCharsets.UTF_8));
+            var repaired = "term=%d\nvotedFor=\n".formatted(term);
+            replace(metadata, repaired.getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -2,9 +2,9 @@ package dev.kaptan.state.ratis;
 
 import dev.kaptan.service.concurrent.CoalescedCall;
 import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.MembershipException;
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.MembershipOperations;
+import dev.kaptan.state.log.PeerTrafficStats;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedLogException;
 import dev.kaptan.state.log.ReplicatedStateMachine;
@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
-    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long after its deadline a pending proposal may remain before it is failed. */
     private static final long EXPIRY_MILLIS = 500;
@@ -48,7 +48,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final RatisStateMachineAdapter<R> adapter;
     private final SnapshotTrigger snapshots;
     private final DiskSpaceGuard space;
-    private final ClusterDiskSpace diskSpace;
+    private final ClusterDiskSpaceChecker diskSpace;
     private final RaftMetadataBackup metadataBackup;
     private final PeerTrafficMeter trafficMeter = new PeerTrafficMeter();
     private final PeerClient peers;
@@ -56,7 +56,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     private final LocalRatisClient calls;
     private final RaftGroupView raft;
     private final PeerAddressUpdater addresses;
-    private final RemoteWaiters waiters = new RemoteWaiters();
+    private final FollowerWaitTracker waiters = new FollowerWaitTracker();
     private final ReadBarrier barrier;
     private final LeaderClient leaderClient;
     private final Proposer<R> proposer;
@@ -74,23 +74,23 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
      * @throws IOException if the directory is unusable or corrupt, or the peers reject this member
      */
     public RatisLog(
-            RatisSettings settings, ReplicatedStateMachine<R> host, Consumer<String> progress)
+            RatisSettings settings, ReplicatedStateMachine<R> store, Consumer<String> progress)
             throws IOException {
         this.settings = settings;
         this.identity = new ClusterIdentity(settings.clusterToken());
         var group = identity.group();
-        var service = new PeerService(group, executor);
+        var service = new PeerCallService(group, executor);
         var transport = settings.transport();
         if (transport != null) {
             PeerTransport.requireFree(transport.listen());
         }
-        var users = new RosterStateMachine<>(host);
+        var rosterStateMachine = new RosterStateMachine<>(store);
         this.space =
                 new DiskSpaceGuard(
                         settings.directory(), settings.segmentBytes(), DiskSpaceGuard::usable);
         this.snapshots =
                 new SnapshotTrigger(
-                        users,
+                        rosterStateMachine,
                         SnapshotPolicy.ofBytes(settings.snapshotBytes()),
                         space,
                         System::nanoTime);
@@ -98,14 +98,14 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
                 new RaftMetadataBackup(settings.directory().resolve(group.getUuid().toString()));
         this.adapter =
                 new RatisStateMachineAdapter<>(
-                        users,
+                        rosterStateMachine,
                         proposals,
                         snapshots,
                         this::purge,
                         metadataBackup,
                         new GroupEventHandler());
         this.peers = new PeerClient(group, PeerTransport.clientTls(settings), trafficMeter);
-        this.diskSpace = new ClusterDiskSpace(space, peers);
+        this.diskSpace = new ClusterDiskSpaceChecker(space, peers);
         this.server = threads.callInGroup(() -> build(service));
         this.calls = new LocalRatisClient(server, group);
         try {
@@ -197,14 +197,13 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     @Override
     public byte[] queryLeader(byte[] request) {
         requireOperational();
-        return leaderClient.callWithRetry(PeerCall.ASK, request, deadline()).remaining();
+        return leaderClient.callWithRetry(PeerCallType.QUERY, request, deadline()).remaining();
     }
 
     @Override
     public void snapshot() {
         var written = snapshots.request();
-        // An empty entry triggers the snapshot. It skips the disk space check, because a snapshot
-        // frees space.
+        // Allowed even if the disk is full, because a snapshot frees space.
         appender.propose(new byte[0]);
         try {
             written.join();
@@ -218,10 +217,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return raft.commitIndex();
     }
 
-    /**
-     * Returns the leader's ID. A new leader reports 0 until it has applied the entries of earlier
-     * leaders.
-     */
+    /** Returns the leader's ID; 0 while a new leader applies the entries of earlier ones. */
     @Override
     public long leader() {
         var leader = raft.leader();
@@ -247,12 +243,12 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public Membership membership() {
+    public MembershipOperations membership() {
         return membership;
     }
 
     @Override
-    public PeerTraffic peerTraffic() {
+    public PeerTrafficStats peerTraffic() {
         return trafficMeter;
     }
 
@@ -271,10 +267,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         return snapshots.hasNewEntries();
     }
 
-    /**
-     * Stops the log. A leader transfers leadership first, so that clients need not wait for an
-     * election.
-     */
+    /** Stops the log. A leader transfers leadership first, which saves clients an election. */
     @Override
     public void close() {
         if (closed) {
@@ -297,22 +290,19 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    private RaftServer build(PeerService service) throws IOException {
+    private RaftServer build(PeerCallService service) throws IOException {
         try {
             var start = new MemberBootstrap(settings, identity, peers).start();
             metadataBackup.repair();
             space.initialize();
+            var parameters =
+                    PeerTransport.parameters(
+                            settings.transport(), service, diskSpace, waiters, trafficMeter);
             return RaftServer.newBuilder()
                     .setServerId(start.self())
                     .setGroup(start.group())
                     .setProperties(RaftPropertiesFactory.of(settings))
-                    .setParameters(
-                            PeerTransport.parameters(
-                                    settings.transport(),
-                                    service,
-                                    diskSpace,
-                                    waiters,
-                                    trafficMeter))
+                    .setParameters(parameters)
                     .setStateMachine(adapter)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
@@ -360,10 +350,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
     }
 
-    /**
-     * Purges the log, after updating the metadata backup so that it is not older than the remaining
-     * entries.
-     */
+    /** Purges the log. The metadata backup goes first: it must not be older than the log. */
     private void purge() throws IOException {
         adapter.backUpMetadata(true);
         calls.purge();
@@ -412,7 +399,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
 
     private void registerMember() {
         var registration =
-                new MemberRegistration(
+                new MemberRegistrar(
                         settings,
                         identity,
                         raft,
@@ -469,7 +456,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public ClusterDiskSpace diskSpace() {
+        public ClusterDiskSpaceChecker diskSpace() {
             return diskSpace;
         }
 
@@ -479,7 +466,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
 
         @Override
-        public RemoteWaiters waiters() {
+        public FollowerWaitTracker waiters() {
             return waiters;
         }
 
@@ -506,7 +493,7 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         @Override
         public void forwardJoin(RaftPeerId newcomer) {
             var content = newcomer.toString().getBytes(StandardCharsets.UTF_8);
-            leaderClient.callAtMostOnce(PeerCall.ADMIT, content, Deadline.in(ADMISSION_TIMEOUT));
+            leaderClient.callAtMostOnce(PeerCallType.ADMIT, content, Deadline.in(JOIN_TIMEOUT));
         }
     }
 }

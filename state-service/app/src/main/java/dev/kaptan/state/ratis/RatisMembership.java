@@ -3,9 +3,9 @@ package dev.kaptan.state.ratis;
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
 import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.Membership;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.MembershipException.Reason;
+import dev.kaptan.state.log.MembershipOperations;
 import dev.kaptan.state.log.ReplicatedLogException;
 
 import org.slf4j.Logger;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Forwards membership changes to the leader, and executes them if this member is the leader. */
-final class RatisMembership implements Membership {
+final class RatisMembership implements MembershipOperations {
 
     private static final int ADD = 1;
     private static final int PROMOTE = 2;
@@ -33,7 +33,7 @@ final class RatisMembership implements Membership {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
     private final LeaderClient leaderClient;
-    private final MembershipCoordinator changes;
+    private final MembershipCoordinator coordinator;
     private final RaftGroupView raft;
     private final Supplier<MemberList> members;
     private final Consumer<Deadline> barrier;
@@ -44,13 +44,13 @@ final class RatisMembership implements Membership {
      */
     RatisMembership(
             LeaderClient leaderClient,
-            MembershipCoordinator changes,
+            MembershipCoordinator coordinator,
             RaftGroupView raft,
             Supplier<MemberList> members,
             Consumer<Deadline> barrier,
             Duration timeout) {
         this.leaderClient = leaderClient;
-        this.changes = changes;
+        this.coordinator = coordinator;
         this.raft = raft;
         this.members = members;
         this.barrier = barrier;
@@ -59,7 +59,7 @@ final class RatisMembership implements Membership {
 
     @Override
     public LogStatus.Member add(String peerUrl, boolean learner) {
-        PeerUrl.address(peerUrl);
+        PeerUrlParser.address(peerUrl);
         var out = newRequest(ADD);
         out.text(peerUrl);
         out.flag(learner);
@@ -79,7 +79,7 @@ final class RatisMembership implements Membership {
 
     @Override
     public void updatePeerUrl(long id, String peerUrl) {
-        PeerUrl.address(peerUrl);
+        PeerUrlParser.address(peerUrl);
         var out = newRequest(UPDATE, id);
         out.text(peerUrl);
         send(out);
@@ -98,7 +98,7 @@ final class RatisMembership implements Membership {
                                 new MembershipException(
                                         Reason.BAD_TRANSFEREE,
                                         "the target is not a voting member"));
-        changes.transfer(target.peer(), TRANSFER_TIMEOUT);
+        coordinator.transfer(target.peer(), TRANSFER_TIMEOUT);
     }
 
     /** Executes a membership change request on the leader. */
@@ -106,10 +106,10 @@ final class RatisMembership implements Membership {
         var in = new BytesReader(request);
         var out = new BytesWriter(16);
         switch (in.tag()) {
-            case ADD -> out.number(changes.add(in.text(), in.flag()));
-            case PROMOTE -> changes.promote(in.number());
-            case REMOVE -> changes.remove(in.number());
-            case UPDATE -> changes.updatePeerUrl(in.number(), in.text());
+            case ADD -> out.number(coordinator.add(in.text(), in.flag()));
+            case PROMOTE -> coordinator.promote(in.number());
+            case REMOVE -> coordinator.remove(in.number());
+            case UPDATE -> coordinator.updatePeerUrl(in.number(), in.text());
             default -> throw new IllegalArgumentException("unknown membership change type");
         }
         return out.toByteArray();
@@ -118,7 +118,7 @@ final class RatisMembership implements Membership {
     private BytesReader send(BytesWriter request) {
         var response =
                 leaderClient.callAtMostOnce(
-                        PeerCall.CHANGE, request.toByteArray(), Deadline.in(timeout));
+                        PeerCallType.CHANGE, request.toByteArray(), Deadline.in(timeout));
         catchUp();
         return response;
     }

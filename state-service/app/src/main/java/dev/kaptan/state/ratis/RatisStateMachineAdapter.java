@@ -45,7 +45,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
                 SnapshotTrigger.LogPurger purge);
     }
 
-    private final RosterStateMachine<R> host;
+    private final RosterStateMachine<R> stateMachine;
     private final PendingProposals<R> proposals;
     private final AppliedListener listener;
     private final SnapshotTrigger.LogPurger purge;
@@ -63,14 +63,14 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     private long backedUpAt = System.nanoTime();
 
     RatisStateMachineAdapter(
-            RosterStateMachine<R> host,
+            RosterStateMachine<R> stateMachine,
             PendingProposals<R> proposals,
             AppliedListener listener,
             SnapshotTrigger.LogPurger purge,
             RaftMetadataBackup metadataBackup,
             RaftGroupListener events) {
         this.events = events;
-        this.host = host;
+        this.stateMachine = stateMachine;
         this.proposals = proposals;
         this.listener = listener;
         this.purge = purge;
@@ -129,7 +129,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         var entry = logged.getStateMachineLogEntry();
         var position = TermIndex.valueOf(logged);
         advanceTerm(position.getTerm());
-        var response = host.apply(entry.getLogData().toByteArray());
+        var response = stateMachine.apply(entry.getLogData().toByteArray());
         updateLastAppliedTermIndex(position);
         // Advance the applied index before responding, so that it always covers acknowledged
         // writes.
@@ -157,14 +157,14 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        host.onLeadershipChange(true);
+        stateMachine.onLeadershipChange(true);
         leaderReady.complete(null);
         events.onLeaderReady();
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
-        host.onLeadershipChange(false);
+        stateMachine.onLeadershipChange(false);
     }
 
     @Override
@@ -218,11 +218,11 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     }
 
     MemberRoster roster() {
-        return host.roster();
+        return stateMachine.roster();
     }
 
     byte[] query(byte[] request) {
-        return host.query(request);
+        return stateMachine.query(request);
     }
 
     /** Returns the term of the last applied entry. */
@@ -240,7 +240,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
 
     /** Restores the snapshot and returns the last index that it covers, or -1 if there is none. */
     private long restore(Path directory, @Nullable LogSegmentVerifier log) throws IOException {
-        var covered = SnapshotDirectory.restore(directory, host, log);
+        var covered = SnapshotDirectory.restore(directory, stateMachine, log);
         if (covered == null) {
             return -1;
         }

@@ -20,7 +20,7 @@ final class ReadBarrier {
      * The timeout of a read index request. Exceeds the leader's quorum check, so an unresponsive
      * leader has been replaced before the retry.
      */
-    private static final Duration LEADER_CALL_TIMEOUT = ReadIndex.TIMEOUT.plusMillis(500);
+    private static final Duration LEADER_CALL_TIMEOUT = ReadIndexResolver.TIMEOUT.plusMillis(500);
 
     private final RaftGroupView raft;
     private final LeaderClient leaderClient;
@@ -46,7 +46,7 @@ final class ReadBarrier {
         this.indexTracker = indexTracker;
         this.executor = executor;
         this.requireOperational = requireOperational;
-        this.readIndexAsLeader = CoalescedCall.ofAsync(new ReadIndex(raft, peers)::confirm);
+        this.readIndexAsLeader = CoalescedCall.ofAsync(new ReadIndexResolver(raft, peers)::confirm);
         this.readIndexFromLeader = CoalescedCall.ofAsync(this::requestReadIndex);
     }
 
@@ -110,7 +110,7 @@ final class ReadBarrier {
         return leader == null
                 ? CompletableFuture.failedFuture(ReplicatedLogException.noLeader(null))
                 : leaderClient
-                        .call(leader, PeerCall.READ_INDEX, EMPTY_PAYLOAD, LEADER_CALL_TIMEOUT)
+                        .call(leader, PeerCallType.READ_INDEX, EMPTY_PAYLOAD, LEADER_CALL_TIMEOUT)
                         .thenApply(response -> PeerResponseCodec.read(response).number());
     }
 }

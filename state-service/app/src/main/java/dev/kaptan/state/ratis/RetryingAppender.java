@@ -11,7 +11,7 @@ final class RetryingAppender<R> {
 
     private final RaftGroupView raft;
     private final Proposer<R> proposer;
-    private final ClusterDiskSpace diskSpace;
+    private final ClusterDiskSpaceChecker diskSpace;
     private final Runnable requireOperational;
     private final Executor executor;
     private final Duration timeout;
@@ -24,7 +24,7 @@ final class RetryingAppender<R> {
     RetryingAppender(
             RaftGroupView raft,
             Proposer<R> proposer,
-            ClusterDiskSpace diskSpace,
+            ClusterDiskSpaceChecker diskSpace,
             Runnable requireOperational,
             Executor executor,
             Duration timeout) {

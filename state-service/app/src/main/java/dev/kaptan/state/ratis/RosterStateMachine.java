@@ -29,11 +29,11 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
 
     private static final byte[] MAGIC = "KAPTANR1".getBytes(StandardCharsets.US_ASCII);
 
-    private final ReplicatedStateMachine<R> host;
+    private final ReplicatedStateMachine<R> stateMachine;
     private volatile MemberRoster roster = MemberRoster.EMPTY;
 
-    RosterStateMachine(ReplicatedStateMachine<R> host) {
-        this.host = host;
+    RosterStateMachine(ReplicatedStateMachine<R> stateMachine) {
+        this.stateMachine = stateMachine;
     }
 
     MemberRoster roster() {
@@ -54,7 +54,7 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
     @Override
     public Proposal.ApplyResult<R> apply(byte[] entry) {
         if (entry.length == 0 || entry[0] != INTERNAL_TAG) {
-            return new Proposal.ApplyResult<>(host.apply(entry));
+            return new Proposal.ApplyResult<>(stateMachine.apply(entry));
         }
         var in = new BytesReader(entry);
         in.tag();
@@ -66,7 +66,7 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
 
     @Override
     public FrozenState freeze() {
-        var users = host.freeze();
+        var users = stateMachine.freeze();
         var out = new BytesWriter(256);
         roster.write(out);
         var head = out.toByteArray();
@@ -91,17 +91,17 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
             in.unread(begin);
             roster = MemberRoster.EMPTY;
         }
-        host.restore(in);
+        stateMachine.restore(in);
     }
 
     @Override
     public void onLeadershipChange(boolean leads) {
-        host.onLeadershipChange(leads);
+        stateMachine.onLeadershipChange(leads);
     }
 
     @Override
     public byte[] query(byte[] request) {
-        return host.query(request);
+        return stateMachine.query(request);
     }
 
     private static BytesWriter internalEntry(int kind, RaftPeerId peer) {

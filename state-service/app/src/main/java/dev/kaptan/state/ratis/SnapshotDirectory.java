@@ -72,12 +72,14 @@ final class SnapshotDirectory {
      * @param log the available log files, or null to accept only the newest snapshot
      */
     static @Nullable TermIndex restore(
-            Path directory, ReplicatedStateMachine<?> host, @Nullable LogSegmentVerifier log)
+            Path directory,
+            ReplicatedStateMachine<?> stateMachine,
+            @Nullable LogSegmentVerifier log)
             throws IOException {
         var candidates = candidates(directory);
         for (var candidate : candidates) {
             try {
-                var hash = SnapshotFile.read(candidate.file(), candidate.covered(), host);
+                var hash = SnapshotFile.read(candidate.file(), candidate.covered(), stateMachine);
                 quarantine(candidates.subList(0, candidates.indexOf(candidate)));
                 repairDigests(candidate, hash, candidates);
                 return candidate.covered();

@@ -64,22 +64,22 @@ final class SnapshotFile {
      * corrupt. The MD5 digest, otherwise needed only by Ratis, is computed in parallel because it
      * takes as long.
      */
-    static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> host)
+    static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> stateMachine)
             throws IOException {
         var digest = CompletableFuture.supplyAsync(() -> digest(file));
         try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             in.mark(MAGIC.length);
             if (Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-                readFramed(in, covered, host);
+                readFramed(in, covered, stateMachine);
             } else {
                 in.reset();
                 requireStored(digest.join(), file);
-                host.restore(in);
+                stateMachine.restore(in);
             }
             return digest.join();
         } catch (IOException | RuntimeException e) {
             throw new IOException(
-                    CorruptFileError.of(file, String.valueOf(e.getMessage())).getMessage(), e);
+                    CorruptFileExceptions.of(file, String.valueOf(e.getMessage())).getMessage(), e);
         }
     }
 
@@ -104,7 +104,8 @@ final class SnapshotFile {
     }
 
     private static void readFramed(
-            InputStream in, TermIndex covered, ReplicatedStateMachine<?> host) throws IOException {
+            InputStream in, TermIndex covered, ReplicatedStateMachine<?> stateMachine)
+            throws IOException {
         var checked = new CheckedInputStream(in, new CRC32C());
         checked.getChecksum().update(MAGIC);
         var data = new DataInputStream(checked);
@@ -112,7 +113,7 @@ final class SnapshotFile {
         if (!written.equals(covered)) {
             throw new IOException("its content covers " + written);
         }
-        host.restore(checked);
+        stateMachine.restore(checked);
         int expected = (int) checked.getChecksum().getValue();
         if (data.readInt() != expected) {
             throw new IOException("its checksum does not match its content");

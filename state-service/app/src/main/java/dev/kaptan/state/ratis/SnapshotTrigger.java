@@ -37,7 +37,7 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         void run() throws IOException;
     }
 
-    private final ReplicatedStateMachine<?> host;
+    private final ReplicatedStateMachine<?> stateMachine;
     private final SnapshotPolicy policy;
     private final DiskSpaceGuard space;
     private final LongSupplier nanoClock;
@@ -61,11 +61,11 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     private volatile boolean failed;
 
     SnapshotTrigger(
-            ReplicatedStateMachine<?> host,
+            ReplicatedStateMachine<?> stateMachine,
             SnapshotPolicy policy,
             DiskSpaceGuard space,
             LongSupplier nanoClock) {
-        this.host = host;
+        this.stateMachine = stateMachine;
         this.policy = policy;
         this.space = space;
         this.nanoClock = nanoClock;
@@ -102,7 +102,7 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         bytes = 0;
         entries.set(0);
         since = nanoClock.getAsLong();
-        var frozen = host.freeze();
+        var frozen = stateMachine.freeze();
         try {
             writer.execute(() -> write(frozen, position, snapshots, purge, demand));
         } catch (RejectedExecutionException closing) {

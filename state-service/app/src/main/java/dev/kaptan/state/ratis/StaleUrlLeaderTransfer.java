@@ -24,17 +24,20 @@ final class StaleUrlLeaderTransfer {
 
     private final RaftGroupView raft;
     private final PeerClient peers;
-    private final MembershipCoordinator changes;
+    private final MembershipCoordinator coordinator;
     private final String address;
 
     /**
      * @param address the address on which this member listens
      */
     StaleUrlLeaderTransfer(
-            RaftGroupView raft, PeerClient peers, MembershipCoordinator changes, String address) {
+            RaftGroupView raft,
+            PeerClient peers,
+            MembershipCoordinator coordinator,
+            String address) {
         this.raft = raft;
         this.peers = peers;
-        this.changes = changes;
+        this.coordinator = coordinator;
         this.address = address;
     }
 
@@ -57,7 +60,7 @@ final class StaleUrlLeaderTransfer {
     }
 
     private void tryTransfer(String expected) {
-        if (!changes.hasQuorumWithoutSelf()) {
+        if (!coordinator.hasQuorumWithoutSelf()) {
             return;
         }
         LOG.warn(
@@ -66,7 +69,7 @@ final class StaleUrlLeaderTransfer {
                 expected,
                 address);
         try {
-            changes.transferToBestCandidate(raft.voters());
+            coordinator.transferToBestCandidate(raft.voters());
         } catch (MembershipException | ReplicatedLogException notYet) {
             LOG.debug("leadership was not transferred yet", notYet);
         }

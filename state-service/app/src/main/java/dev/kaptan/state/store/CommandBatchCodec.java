@@ -2,8 +2,8 @@ package dev.kaptan.state.store;
 
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
-import dev.kaptan.state.mvcc.CommandReader;
-import dev.kaptan.state.mvcc.CommandWriter;
+import dev.kaptan.state.mvcc.CommandDecoder;
+import dev.kaptan.state.mvcc.CommandEncoder;
 import dev.kaptan.state.mvcc.StoreCommand;
 
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class CommandBatchCodec {
 
     static byte[] encode(StoreCommand command) {
         var out = new BytesWriter(256);
-        new CommandWriter(out).write(command);
+        new CommandEncoder(out).write(command);
         return out.toByteArray();
     }
 
@@ -34,7 +34,7 @@ final class CommandBatchCodec {
 
     static List<StoreCommand> decode(byte[] entry) {
         var in = new BytesReader(entry);
-        var reader = new CommandReader(in);
+        var reader = new CommandDecoder(in);
         var commands = new ArrayList<StoreCommand>();
         while (in.hasMore()) {
             commands.add(reader.read());

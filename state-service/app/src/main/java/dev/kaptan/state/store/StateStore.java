@@ -1,8 +1,8 @@
 package dev.kaptan.state.store;
 
 import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.Membership;
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.MembershipOperations;
+import dev.kaptan.state.log.PeerTrafficStats;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.ReadView;
@@ -19,17 +19,20 @@ import java.util.concurrent.Executor;
 public final class StateStore {
 
     private final ReplicatedLog<List<CommandOutcome>> log;
-    private final StoreStateMachine host;
+    private final StoreStateMachine stateMachine;
     private final CommandQueue commands;
 
     /** Whether this member has applied everything that was acknowledged before it started. */
     private volatile boolean caughtUp;
 
     public StateStore(
-            ReplicatedLog<List<CommandOutcome>> log, StoreStateMachine host, Executor executor) {
+            ReplicatedLog<List<CommandOutcome>> log,
+            StoreStateMachine stateMachine,
+            Executor executor) {
         this.log = log;
-        this.host = host;
-        this.commands = new CommandQueue(log::submit, executor, host.activity(), System::nanoTime);
+        this.stateMachine = stateMachine;
+        this.commands =
+                new CommandQueue(log::submit, executor, stateMachine.activity(), System::nanoTime);
     }
 
     /**
@@ -60,7 +63,7 @@ public final class StateStore {
      * decision is stale.
      */
     public List<CommandOutcome> executeAsLeader(List<StoreCommand> commands) {
-        var commandStats = host.activity();
+        var commandStats = stateMachine.activity();
         commands.forEach(each -> commandStats.begin());
         long begin = System.nanoTime();
         try {
@@ -83,7 +86,7 @@ public final class StateStore {
     public ReadView read() {
         log.barrier();
         caughtUp = true;
-        return host.store().view();
+        return stateMachine.store().view();
     }
 
     /** Like {@link #read}, but returns immediately. Continuations must not block. */
@@ -91,7 +94,7 @@ public final class StateStore {
         return log.submitBarrier()
                 .thenApply(_ -> {
                     caughtUp = true;
-                    return host.store().view();
+                    return stateMachine.store().view();
                 });
     }
 
@@ -102,12 +105,14 @@ public final class StateStore {
      */
     public ReadView readSerializable() {
         catchUp();
-        return host.store().view();
+        return stateMachine.store().view();
     }
 
     /** Like {@link #readSerializable}, but returns immediately. Continuations must not block. */
     public CompletableFuture<ReadView> readSerializableAsync() {
-        return caughtUp ? CompletableFuture.completedFuture(host.store().view()) : readAsync();
+        return caughtUp
+                ? CompletableFuture.completedFuture(stateMachine.store().view())
+                : readAsync();
     }
 
     /** Blocks for a quorum read, unless one has already succeeded. */
@@ -123,11 +128,11 @@ public final class StateStore {
 
     /** Returns this member's applied state without waiting, for internal use. */
     public ReadView readLocally() {
-        return host.store().view();
+        return stateMachine.store().view();
     }
 
     public MvccStore local() {
-        return host.store();
+        return stateMachine.store();
     }
 
     /** Returns the commit index. Its distance from the applied index is the apply lag. */
@@ -136,7 +141,7 @@ public final class StateStore {
     }
 
     public CommandStats activity() {
-        return host.activity();
+        return stateMachine.activity();
     }
 
     /** Returns false once reads and writes are impossible until this member is restarted. */
@@ -153,11 +158,11 @@ public final class StateStore {
         return log.status();
     }
 
-    public Membership membership() {
+    public MembershipOperations membership() {
         return log.membership();
     }
 
-    public PeerTraffic peerTraffic() {
+    public PeerTrafficStats peerTraffic() {
         return log.peerTraffic();
     }
 

@@ -2,7 +2,7 @@ package dev.kaptan.state.grpc;
 
 import dev.kaptan.state.log.InMemoryLog;
 import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.Membership;
+import dev.kaptan.state.log.MembershipOperations;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.log.ReplicatedStateMachine;
 
@@ -79,7 +79,7 @@ final class LeaderlessLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public Membership membership() {
+    public MembershipOperations membership() {
         return log.membership();
     }
 

@@ -104,8 +104,8 @@ public final class InMemoryLog<R> implements ReplicatedLog<R> {
     }
 
     @Override
-    public Membership membership() {
-        return Membership.fixed();
+    public MembershipOperations membership() {
+        return MembershipOperations.fixed();
     }
 
     @Override

@@ -206,10 +206,11 @@ class EtcdctlOnThreeMembersIT {
         all.run("user", "add", "root:r");
         all.run("user", "grant-role", "root", "root");
         assertThat(at(0, release).run("user", "add", "ann:a")).isEqualTo("User ann created\n");
-        assertThat(at(1, release).run("role", "add", "keeper")).isEqualTo("Role keeper created\n");
-        all.run("role", "grant-permission", "keeper", "--prefix=true", "readwrite", "k/");
-        assertThat(at(2, release).run("user", "grant-role", "ann", "keeper"))
-                .isEqualTo("Role keeper is granted to user ann\n");
+        assertThat(at(1, release).run("role", "add", "reconciler"))
+                .isEqualTo("Role reconciler created\n");
+        all.run("role", "grant-permission", "reconciler", "--prefix=true", "readwrite", "k/");
+        assertThat(at(2, release).run("user", "grant-role", "ann", "reconciler"))
+                .isEqualTo("Role reconciler is granted to user ann\n");
         assertThat(at(2, release).run("auth", "enable")).isEqualTo("Authentication Enabled\n");
         try {
             assertPermissionsOnEveryMember(release);
@@ -218,7 +219,7 @@ class EtcdctlOnThreeMembersIT {
                     .isEqualTo("Authentication Disabled\n");
         }
         assertThat(all.run("user", "delete", "ann")).isEqualTo("User ann deleted\n");
-        assertThat(all.run("role", "delete", "keeper")).isEqualTo("Role keeper deleted\n");
+        assertThat(all.run("role", "delete", "reconciler")).isEqualTo("Role reconciler deleted\n");
     }
 
     private void assertPermissionsOnEveryMember(Release release) throws Exception {
@@ -229,8 +230,8 @@ class EtcdctlOnThreeMembersIT {
             assertThat(at(member, release).with("--user=ann:b").run("get", "k/a"))
                     .contains("authentication failed");
             assertThat(at(member, release).run("user", "get", "ann", ROOT))
-                    .contains("Roles: keeper");
-            assertThat(at(member, release).run("role", "list", ROOT)).isEqualTo("keeper\n");
+                    .contains("Roles: reconciler");
+            assertThat(at(member, release).run("role", "list", ROOT)).isEqualTo("reconciler\n");
         }
         assertThat(
                         at(0, release)
@@ -243,8 +244,8 @@ class EtcdctlOnThreeMembersIT {
                                         ROOT))
                 .isEqualTo("Password updated\n");
         assertThat(at(1, release).with("--user=ann:b").run("get", "k/a")).isEqualTo("k/a\n1\n");
-        assertThat(at(0, release).run("user", "revoke-role", "ann", "keeper", ROOT))
-                .isEqualTo("Role keeper is revoked from user ann\n");
+        assertThat(at(0, release).run("user", "revoke-role", "ann", "reconciler", ROOT))
+                .isEqualTo("Role reconciler is revoked from user ann\n");
         assertThat(at(1, release).with("--user=ann:b").run("get", "k/a"))
                 .contains("permission denied");
     }

@@ -183,8 +183,8 @@ class MvccStoreModelTest {
 
     private static StoreCommand encoded(StoreCommand command) {
         var out = new BytesWriter(16);
-        new CommandWriter(out).write(command);
-        return new CommandReader(new BytesReader(out.toByteArray())).read();
+        new CommandEncoder(out).write(command);
+        return new CommandDecoder(new BytesReader(out.toByteArray())).read();
     }
 
     private static void assertSame(KeyValue actual, String key, ReferenceModel.Entry expected) {

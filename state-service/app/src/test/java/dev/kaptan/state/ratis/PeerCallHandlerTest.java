@@ -14,7 +14,7 @@ class PeerCallHandlerTest {
     void aMemberWithAFailedLogAllowsANewProposal() {
         var handler = new PeerCallHandler(failedLogDependencies());
         var proposal = PeerCallHandler.proposal(ClientId.randomId(), 1, new byte[] {1});
-        var response = handler.handle(PeerCall.PROPOSE, proposal).toCompletableFuture().join();
+        var response = handler.handle(PeerCallType.PROPOSE, proposal).toCompletableFuture().join();
         assertThat(response).containsExactly(AppendOutcome.NOT_APPENDED.ordinal());
     }
 

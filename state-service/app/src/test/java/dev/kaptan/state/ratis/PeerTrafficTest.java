@@ -4,7 +4,7 @@ import static dev.kaptan.state.TestBytes.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.state.log.PeerTraffic;
+import dev.kaptan.state.log.PeerTrafficStats;
 import dev.kaptan.state.log.RecordingStateMachine;
 
 import org.junit.jupiter.api.AfterEach;
@@ -101,7 +101,7 @@ class PeerTrafficTest {
         asking.log()
                 .peerTraffic()
                 .onProbe(
-                        new PeerTraffic.ProbeListener() {
+                        new PeerTrafficStats.ProbeListener() {
                             @Override
                             public void onSuccess(long member, long nanos) {
                                 assertThat(nanos).isPositive();
@@ -138,7 +138,7 @@ class PeerTrafficTest {
 
     private record ByteCounts(long received, long sent) {
 
-        static ByteCounts of(PeerTraffic traffic) {
+        static ByteCounts of(PeerTrafficStats traffic) {
             return new ByteCounts(traffic.receivedBytes(), traffic.sentBytes());
         }
 

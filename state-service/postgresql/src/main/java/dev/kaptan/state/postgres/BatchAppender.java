@@ -24,7 +24,7 @@ final class BatchAppender {
     private final PostgresDatabase database;
     private final InMemoryReplica replica;
     private final BatchWriter writer;
-    private final BatchRepository batches;
+    private final LogEntryRepository batches;
     private final DatabaseRetry retry;
 
     /** Thrown when a commit was sent but no response arrived. */
@@ -39,14 +39,14 @@ final class BatchAppender {
         }
     }
 
-    private record AppendAttempt(StagedBatch stagedBatch, @Nullable BatchRow batch) {}
+    private record AppendAttempt(StagedBatch stagedBatch, @Nullable LogEntryRow batch) {}
 
     BatchAppender(PostgresDatabase database, InMemoryReplica replica, DatabaseRetry retry) {
         this.database = database;
         this.replica = replica;
         this.retry = retry;
         this.writer = new BatchWriter(database);
-        this.batches = database.repository(BatchRepository.class);
+        this.batches = database.repository(LogEntryRepository.class);
     }
 
     List<CommandOutcome> append(byte[] entry) {
@@ -87,7 +87,7 @@ final class BatchAppender {
             return new AppendAttempt(stagedBatch, null);
         }
         var batch =
-                new BatchRow(
+                new LogEntryRow(
                         newest.index() + 1,
                         UUID.randomUUID(),
                         plan.revision(),
@@ -112,7 +112,7 @@ final class BatchAppender {
         }
     }
 
-    private boolean exists(BatchRow batch) {
+    private boolean exists(LogEntryRow batch) {
         return database.write(() -> {
             writer.lockNewest();
             return batches.findById(batch.index())

@@ -40,7 +40,7 @@ final class BatchWriter {
     private final JdbcTemplate jdbc;
     private final LeaseRepository leases;
     private final AdminStateRepository administrations;
-    private final AnnouncementRepository announcements;
+    private final BroadcastCommandRepository announcements;
     private final String channel;
     private final long lock;
 
@@ -48,14 +48,14 @@ final class BatchWriter {
         this.jdbc = database.jdbc();
         this.leases = database.repository(LeaseRepository.class);
         this.administrations = database.repository(AdminStateRepository.class);
-        this.announcements = database.repository(AnnouncementRepository.class);
+        this.announcements = database.repository(BroadcastCommandRepository.class);
         this.channel = database.channel();
         this.lock = database.advisoryLockId("append");
     }
 
     /** Takes the append lock for the rest of the transaction, and returns the newest entry. */
-    BatchRow lockNewest() {
-        PreparedStatementCallback<BatchRow> callback =
+    LogEntryRow lockNewest() {
+        PreparedStatementCallback<LogEntryRow> callback =
                 statement -> {
                     statement.setLong(1, lock);
                     statement.execute();
@@ -69,7 +69,7 @@ final class BatchWriter {
         return newest;
     }
 
-    void write(BatchRow batch, StagedBatch stagedBatch) {
+    void write(LogEntryRow batch, StagedBatch stagedBatch) {
         var stagedChanges = stagedBatch.stagedChanges();
         PreparedStatementCallback<Boolean> callback =
                 statement -> {
@@ -88,7 +88,7 @@ final class BatchWriter {
         }
     }
 
-    private void writeLeases(BatchRow batch, StagedChanges stagedChanges) {
+    private void writeLeases(LogEntryRow batch, StagedChanges stagedChanges) {
         for (var change : stagedChanges.leaseChanges()) {
             switch (change) {
                 case LeaseChange.Granted(long id, long ttl) -> leases.grant(id, ttl, batch.index());
@@ -97,10 +97,10 @@ final class BatchWriter {
         }
     }
 
-    private static BatchRow newest(PreparedStatement statement) throws SQLException {
+    private static LogEntryRow newest(PreparedStatement statement) throws SQLException {
         try (var rows = statement.getResultSet()) {
             rows.next();
-            return new BatchRow(
+            return new LogEntryRow(
                     rows.getLong(1),
                     rows.getObject(2, UUID.class),
                     rows.getLong(3),
@@ -108,7 +108,8 @@ final class BatchWriter {
         }
     }
 
-    private void fill(PreparedStatement statement, BatchRow batch, List<List<KeyEvent>> revisions)
+    private void fill(
+            PreparedStatement statement, LogEntryRow batch, List<List<KeyEvent>> revisions)
             throws SQLException {
         statement.setLong(1, batch.index());
         statement.setObject(2, batch.id());

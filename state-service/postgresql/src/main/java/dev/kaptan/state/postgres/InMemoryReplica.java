@@ -28,21 +28,21 @@ final class InMemoryReplica {
     private static final Logger LOG = LoggerFactory.getLogger(InMemoryReplica.class);
     private static final UUID NONE = new UUID(0, 0);
 
-    private final StoreStateMachine host;
-    private final BatchRepository batches;
+    private final StoreStateMachine stateMachine;
+    private final LogEntryRepository batches;
     private final RevisionRepository revisions;
     private final LeaseRepository leases;
     private final AdminStateRepository administrations;
-    private final AnnouncementRepository announcements;
-    private volatile BatchRow applied = new BatchRow(-1, NONE, 0, 0);
+    private final BroadcastCommandRepository announcements;
+    private volatile LogEntryRow applied = new LogEntryRow(-1, NONE, 0, 0);
 
-    InMemoryReplica(StoreStateMachine host, PostgresDatabase database) {
-        this.host = host;
-        this.batches = database.repository(BatchRepository.class);
+    InMemoryReplica(StoreStateMachine stateMachine, PostgresDatabase database) {
+        this.stateMachine = stateMachine;
+        this.batches = database.repository(LogEntryRepository.class);
         this.revisions = database.repository(RevisionRepository.class);
         this.leases = database.repository(LeaseRepository.class);
         this.administrations = database.repository(AdminStateRepository.class);
-        this.announcements = database.repository(AnnouncementRepository.class);
+        this.announcements = database.repository(BroadcastCommandRepository.class);
     }
 
     long appliedIndex() {
@@ -54,38 +54,38 @@ final class InMemoryReplica {
      * lease.
      */
     @Nullable Long leaseTtlSeconds(long id) {
-        return host.store().view().leaseTtlSeconds(id);
+        return stateMachine.store().view().leaseTtlSeconds(id);
     }
 
     int leases() {
-        return host.store().view().leases().size();
+        return stateMachine.store().view().leases().size();
     }
 
     /**
      * Applies the entries that other instances appended, up to {@code newest}. Must be called in a
      * transaction that sees that entry.
      */
-    void catchUp(BatchRow newest) {
+    void catchUp(LogEntryRow newest) {
         if (newest.id().equals(applied.id())) {
             return;
         }
         var announced = pendingAnnouncements();
         if (canCatchUpIncrementally(newest)) {
-            host.publish(replay(newest), announced);
+            stateMachine.publish(replay(newest), announced);
         } else {
-            host.replace(load(newest));
-            host.deliverAnnouncements(announced);
+            stateMachine.replace(load(newest));
+            stateMachine.deliverAnnouncements(announced);
         }
         applied = newest;
     }
 
     StagedBatch plan(byte[] entry) {
-        return host.plan(entry);
+        return stateMachine.plan(entry);
     }
 
     /** Publishes a batch that this instance has committed. */
-    void publish(StagedBatch stagedBatch, BatchRow batch) {
-        host.publish(stagedBatch);
+    void publish(StagedBatch stagedBatch, LogEntryRow batch) {
+        stateMachine.publish(stagedBatch);
         applied = batch;
     }
 
@@ -93,7 +93,7 @@ final class InMemoryReplica {
      * Returns whether the tables still hold everything after the applied entry. Compaction may have
      * removed some of it, and a database restored from a backup has a different history.
      */
-    private boolean canCatchUpIncrementally(BatchRow newest) {
+    private boolean canCatchUpIncrementally(LogEntryRow newest) {
         if (applied.index() < 0) {
             return false;
         }
@@ -116,12 +116,12 @@ final class InMemoryReplica {
         return applied.index() < 0
                 ? List.of()
                 : announcements.after(applied.index()).stream()
-                        .map(AnnouncementRow::command)
+                        .map(BroadcastCommandRow::command)
                         .toList();
     }
 
-    private StagedChanges replay(BatchRow newest) {
-        var stagedChanges = host.store().plan();
+    private StagedChanges replay(LogEntryRow newest) {
+        var stagedChanges = stateMachine.store().plan();
         try (var rows = revisions.between(stagedChanges.revision(), newest.revision())) {
             new RevisionReplayer(stagedChanges).replayAll(rows);
         }
@@ -134,7 +134,7 @@ final class InMemoryReplica {
         return stagedChanges;
     }
 
-    private MvccStore load(BatchRow newest) {
+    private MvccStore load(LogEntryRow newest) {
         var store = base(newest.compacted());
         var stagedChanges = store.plan();
         try (var rows = revisions.between(stagedChanges.revision(), newest.revision())) {
@@ -177,7 +177,7 @@ final class InMemoryReplica {
         return MvccStore.startingAt(compacted, List.copyOf(live.values()), last);
     }
 
-    private static void requireRevision(StagedChanges stagedChanges, BatchRow newest) {
+    private static void requireRevision(StagedChanges stagedChanges, LogEntryRow newest) {
         if (stagedChanges.revision() != newest.revision()) {
             throw new DataRetrievalFailureException(
                     "the tables end at revision %d, entry %d at %d"

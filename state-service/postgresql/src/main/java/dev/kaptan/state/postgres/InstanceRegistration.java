@@ -64,7 +64,7 @@ final class InstanceRegistration implements AutoCloseable {
         return notifications != null && notifications.length > 0;
     }
 
-    InstancesStatus heartbeat() {
+    PostgresClusterStatus heartbeat() {
         jdbc.sql(
                         """
                         INSERT INTO member (id, name, address) VALUES (?, ?, ?)
@@ -80,7 +80,7 @@ final class InstanceRegistration implements AutoCloseable {
             removeStaleMembers();
         }
         var cluster = clusters.read();
-        return new InstancesStatus(
+        return new PostgresClusterStatus(
                 cluster.term(),
                 cluster.leader(),
                 members.all().stream().map(MemberRow::member).toList());

@@ -30,7 +30,7 @@ final class InstanceSession implements AutoCloseable {
     private final BooleanSupplier tryCatchUp;
     private final long clusterId;
     private final LogStatus.Member self;
-    private volatile InstancesStatus instances;
+    private volatile PostgresClusterStatus instances;
     private volatile boolean closed;
     private @Nullable Thread thread;
 
@@ -49,7 +49,7 @@ final class InstanceSession implements AutoCloseable {
                                 name,
                                 database.settings().address())
                         .member();
-        this.instances = new InstancesStatus(0, 0, List.of(self));
+        this.instances = new PostgresClusterStatus(0, 0, List.of(self));
     }
 
     /** Blocks until this instance is registered as a member. */

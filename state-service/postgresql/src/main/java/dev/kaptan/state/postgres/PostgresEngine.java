@@ -17,10 +17,10 @@ public record PostgresEngine(PostgresSettings settings) implements StorageEngine
 
     /** Throws {@link DatabaseException} if the database is unusable. */
     @Override
-    public RunningEngine start(StoreStateMachine host) throws IOException {
+    public RunningEngine start(StoreStateMachine stateMachine) throws IOException {
         var database = open();
         try {
-            var log = new PostgresLog(database, host);
+            var log = new PostgresLog(database, stateMachine);
             return new RunningEngine(log, log.leases(), log::close);
         } catch (SQLException | DataAccessException | TransactionException e) {
             database.close();

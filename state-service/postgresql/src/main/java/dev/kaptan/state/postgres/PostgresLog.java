@@ -3,7 +3,7 @@ package dev.kaptan.state.postgres;
 import dev.kaptan.service.concurrent.CoalescedCall;
 import dev.kaptan.state.lease.LeaseTracker;
 import dev.kaptan.state.log.LogStatus;
-import dev.kaptan.state.log.Membership;
+import dev.kaptan.state.log.MembershipOperations;
 import dev.kaptan.state.log.ReplicatedLog;
 import dev.kaptan.state.store.CommandOutcome;
 import dev.kaptan.state.store.StoreStateMachine;
@@ -30,11 +30,11 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
     private final PostgresDatabase database;
-    private final BatchRepository batches;
+    private final LogEntryRepository batches;
     private final InMemoryReplica replica;
     private final DatabaseRetry retry;
     private final BatchAppender appender;
-    private final CoalescedCall<BatchRow> newest;
+    private final CoalescedCall<LogEntryRow> newest;
     private final RowSweeper sweeper;
     private final PostgresLeaseTracker leases;
     private final InstanceSession session;
@@ -47,11 +47,11 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     private final ReentrantLock replicaLock = new ReentrantLock();
 
     /** Loads the store from the tables and registers this instance. */
-    PostgresLog(PostgresDatabase database, StoreStateMachine host)
+    PostgresLog(PostgresDatabase database, StoreStateMachine stateMachine)
             throws SQLException, DuplicateInstanceNameException {
         this.database = database;
-        this.batches = database.repository(BatchRepository.class);
-        this.replica = new InMemoryReplica(host, database);
+        this.batches = database.repository(LogEntryRepository.class);
+        this.replica = new InMemoryReplica(stateMachine, database);
         this.retry = new DatabaseRetry(database.settings().requestTimeout());
         this.appender = new BatchAppender(database, replica, retry);
         this.newest = CoalescedCall.ofBlocking(batches::newest);
@@ -120,8 +120,8 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
     /** Instances join and leave on their own, so the membership cannot be changed by calls. */
     @Override
-    public Membership membership() {
-        return Membership.fixed();
+    public MembershipOperations membership() {
+        return MembershipOperations.fixed();
     }
 
     /** Unsupported: there is no leader-only state, because everything is in the tables. */

@@ -24,7 +24,7 @@ public final class PostgresPlugin implements StorageEnginePlugin {
     public StorageEngine engine(StateProperties properties, Binder binder) {
         var database = binder.bindOrCreate("kaptan.state.postgresql", PostgresProperties.class);
         var engine = new PostgresEngine(settings(properties, database));
-        return host -> start(engine, host);
+        return stateMachine -> start(engine, stateMachine);
     }
 
     static PostgresSettings settings(StateProperties properties, PostgresProperties database) {
@@ -39,10 +39,10 @@ public final class PostgresPlugin implements StorageEnginePlugin {
                 database.pollInterval());
     }
 
-    private static StorageEngine.RunningEngine start(PostgresEngine engine, StoreStateMachine host)
-            throws IOException {
+    private static StorageEngine.RunningEngine start(
+            PostgresEngine engine, StoreStateMachine stateMachine) throws IOException {
         try {
-            return engine.start(host);
+            return engine.start(stateMachine);
         } catch (DatabaseException e) {
             throw new InvalidSettingException(
                     "postgresql.url",

@@ -14,18 +14,18 @@ final class RowSweeper {
 
     private final PostgresDatabase database;
     private final ClusterRepository clusters;
-    private final BatchRepository batches;
+    private final LogEntryRepository batches;
     private final RevisionRepository revisions;
     private final LeaseRepository leases;
-    private final AnnouncementRepository announcements;
+    private final BroadcastCommandRepository announcements;
 
     RowSweeper(PostgresDatabase database) {
         this.database = database;
         this.clusters = database.repository(ClusterRepository.class);
-        this.batches = database.repository(BatchRepository.class);
+        this.batches = database.repository(LogEntryRepository.class);
         this.revisions = database.repository(RevisionRepository.class);
         this.leases = database.repository(LeaseRepository.class);
-        this.announcements = database.repository(AnnouncementRepository.class);
+        this.announcements = database.repository(BroadcastCommandRepository.class);
     }
 
     /** Propagates database exceptions. Steps completed before the failure stay committed. */

@@ -209,7 +209,7 @@ class InstancesIT {
         Runnable catchUp =
                 () ->
                         database.read(() -> {
-                            replica.catchUp(database.repository(BatchRepository.class).newest());
+                            replica.catchUp(database.repository(LogEntryRepository.class).newest());
                             return true;
                         });
         a.put("k", "1");

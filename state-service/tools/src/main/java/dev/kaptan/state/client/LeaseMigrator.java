@@ -18,11 +18,11 @@ final class LeaseMigrator {
     /** The TTL granted for a lease that has expired in the source since its keys were read. */
     private static final long MIN_TTL_SECONDS = 1;
 
-    private final MigrationStore source;
-    private final MigrationStore target;
+    private final MigrationStoreClient source;
+    private final MigrationStoreClient target;
     private final Set<Long> ids = new LinkedHashSet<>();
 
-    LeaseMigrator(MigrationStore source, MigrationStore target) {
+    LeaseMigrator(MigrationStoreClient source, MigrationStoreClient target) {
         this.source = source;
         this.target = target;
     }

@@ -14,10 +14,10 @@ import java.util.Iterator;
  */
 final class MigrationVerifier {
 
-    private final MigrationStore source;
-    private final MigrationStore target;
+    private final MigrationStoreClient source;
+    private final MigrationStoreClient target;
 
-    MigrationVerifier(MigrationStore source, MigrationStore target) {
+    MigrationVerifier(MigrationStoreClient source, MigrationStoreClient target) {
         this.source = source;
         this.target = target;
     }

@@ -55,8 +55,8 @@ public record StoreMigration(
      *     explains the fix
      */
     public MigrationResult run() {
-        var source = new MigrationStore(from);
-        var target = new MigrationStore(to);
+        var source = new MigrationStoreClient(from);
+        var target = new MigrationStoreClient(to);
         requireDifferent(source, target);
         long revision = source.revision();
         requireRevisionGapWithinLimit(target, revision);
@@ -75,14 +75,14 @@ public record StoreMigration(
      * Fails if source and target are the same cluster. Distinct clusters can share an ID, so equal
      * IDs are checked by writing a marker key.
      */
-    private void requireDifferent(MigrationStore source, MigrationStore target) {
+    private void requireDifferent(MigrationStoreClient source, MigrationStoreClient target) {
         if (source.clusterId() == target.clusterId() && isSameCluster(source, target)) {
             throw new MigrationException(
                     from + " and " + to + " are the same cluster: specify two different ones");
         }
     }
 
-    private static boolean isSameCluster(MigrationStore source, MigrationStore target) {
+    private static boolean isSameCluster(MigrationStoreClient source, MigrationStoreClient target) {
         var mark = SCRATCH.concat(ByteString.copyFromUtf8("/" + UUID.randomUUID()));
         target.kv().put(PutRequest.newBuilder().setKey(mark).build());
         try {
@@ -92,7 +92,7 @@ public record StoreMigration(
         }
     }
 
-    private void clear(MigrationStore target) {
+    private void clear(MigrationStoreClient target) {
         long existingKeys = target.count();
         if (existingKeys == 0) {
             return;
@@ -108,12 +108,12 @@ public record StoreMigration(
         target.kv()
                 .deleteRange(
                         DeleteRangeRequest.newBuilder()
-                                .setKey(MigrationStore.ZERO_BYTE)
-                                .setRangeEnd(MigrationStore.ZERO_BYTE)
+                                .setKey(MigrationStoreClient.ZERO_BYTE)
+                                .setRangeEnd(MigrationStoreClient.ZERO_BYTE)
                                 .build());
     }
 
-    private void requireRevisionGapWithinLimit(MigrationStore target, long revision) {
+    private void requireRevisionGapWithinLimit(MigrationStoreClient target, long revision) {
         long missing = revision - target.revision();
         if (missing > maxWrites) {
             throw new MigrationException(
@@ -124,36 +124,36 @@ public record StoreMigration(
         }
     }
 
-    private void raiseRevision(MigrationStore target, long revision) {
+    private void raiseRevision(MigrationStoreClient target, long revision) {
         long missing = revision - target.revision();
         if (missing <= 0) {
             return;
         }
         progress.accept("raising the target's revision by " + missing);
         var put = PutRequest.newBuilder().setKey(SCRATCH).build();
-        new ParallelWrites(missing).run(() -> target.kv().put(put));
+        new ConcurrentWriteRepeater(missing).run(() -> target.kv().put(put));
         target.delete(SCRATCH);
     }
 
-    private void copy(MigrationStore source, MigrationStore target, long revision) {
+    private void copy(MigrationStoreClient source, MigrationStoreClient target, long revision) {
         progress.accept("copying " + source.count() + " keys at revision " + revision);
         var batch = new PutBatch(target);
         source.entries(revision, batch::add);
         batch.write();
     }
 
-    private static void compact(MigrationStore target) {
+    private static void compact(MigrationStoreClient target) {
         target.kv().compact(CompactionRequest.newBuilder().setRevision(target.revision()).build());
     }
 
     /** Puts that share a transaction. */
     private static final class PutBatch {
 
-        private final MigrationStore target;
+        private final MigrationStoreClient target;
         private final List<RequestOp> operations = new ArrayList<>();
         private int bytes;
 
-        private PutBatch(MigrationStore target) {
+        private PutBatch(MigrationStoreClient target) {
             this.target = target;
         }
 

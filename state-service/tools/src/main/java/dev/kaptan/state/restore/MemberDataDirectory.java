@@ -19,8 +19,8 @@ public record MemberDataDirectory(Path directory) {
      * @throws IOException if the directory is in use, holds no member data or is corrupt
      */
     public MvccStore read() throws IOException {
-        var host = new StoreStateMachine();
-        OfflineLogReader.replay(directory, host);
-        return host.store();
+        var stateMachine = new StoreStateMachine();
+        OfflineLogReader.replay(directory, stateMachine);
+        return stateMachine.store();
     }
 }

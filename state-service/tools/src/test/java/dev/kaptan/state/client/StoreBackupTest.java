@@ -155,7 +155,7 @@ class StoreBackupTest {
     void aReportNamesTheMemberAndItsRole() {
         put(1);
 
-        var report = StoreReport.of(client);
+        var report = StoreStatusReport.of(client);
 
         assertThat(report.healthy()).isTrue();
         assertThat(report.members())

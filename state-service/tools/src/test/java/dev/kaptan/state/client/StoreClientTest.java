@@ -49,7 +49,7 @@ class StoreClientTest {
     @Test
     void theCaIsEnoughIfNoClientCertificateIsRequired() throws Exception {
         try (var client = client(serverTlsOnly, pki, null)) {
-            assertThat(StoreReport.of(client).healthy()).isTrue();
+            assertThat(StoreStatusReport.of(client).healthy()).isTrue();
             assertThat(StoreBackup.take(client, directory.resolve("backup")).revision())
                     .isPositive();
         }

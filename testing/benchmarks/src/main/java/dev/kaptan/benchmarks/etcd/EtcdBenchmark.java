@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.etcd;
 
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
-import dev.kaptan.benchmarks.process.Directories;
+import dev.kaptan.benchmarks.process.DirectoryDeleter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,7 +67,7 @@ public final class EtcdBenchmark implements Benchmark {
             return suite.run(stores);
         } finally {
             stores.forEach(StoreUnderTest::close);
-            Directories.delete(directory);
+            DirectoryDeleter.delete(directory);
         }
     }
 

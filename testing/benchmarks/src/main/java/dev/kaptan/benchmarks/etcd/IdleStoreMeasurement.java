@@ -35,13 +35,14 @@ final class IdleStoreMeasurement {
         this.settling = settling;
     }
 
-    BenchmarkReport run(List<StoreUnderTest> contestants) throws IOException, InterruptedException {
-        for (var underTest : contestants) {
+    BenchmarkReport run(List<StoreUnderTest> storesUnderTest)
+            throws IOException, InterruptedException {
+        for (var underTest : storesUnderTest) {
             underTest.calls().clear();
             ClosedLoopLoad.times(keys, 64, underTest.calls()::fill);
         }
         Thread.sleep(settling);
-        for (var underTest : contestants) {
+        for (var underTest : storesUnderTest) {
             measure(underTest, underTest.members().getFirst());
         }
         return report;

@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.etcd;
 
-import dev.kaptan.benchmarks.process.Shell;
+import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ record ImageJvmCommand(Path lib, String options, boolean classCache) {
                         "dev.kaptan.cli.Main",
                         "train",
                         "--store"));
-        Shell.run(args);
+        LocalCommandRunner.run(args);
     }
 
     private List<String> java() throws IOException {

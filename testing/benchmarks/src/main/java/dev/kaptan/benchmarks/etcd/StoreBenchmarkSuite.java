@@ -89,7 +89,7 @@ final class StoreBenchmarkSuite {
 
     private ClosedLoopLoad.LoadResult fanOut(StoreUnderTest store, Duration time)
             throws InterruptedException {
-        try (var fanOut = EtcdWatchFanOut.open(store.channels(), watchers)) {
+        try (var fanOut = EtcdWatchFanOutMeasurement.open(store.channels(), watchers)) {
             return fanOut.run(time);
         }
     }

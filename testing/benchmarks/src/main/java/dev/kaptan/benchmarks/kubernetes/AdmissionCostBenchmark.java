@@ -156,10 +156,11 @@ public final class AdmissionCostBenchmark implements Benchmark {
                 .formatted(name);
     }
 
-    private static BenchmarkReport report(Map<AdmissionScenario, RoundResults> turns) {
+    private static BenchmarkReport report(Map<AdmissionScenario, RoundResults> resultsByScenario) {
         var report = BenchmarkReport.of("with", "create, ms", "ratio", "server CPU, ms", "ratio");
-        RoundResults plain = Objects.requireNonNull(turns.get(AdmissionScenario.NOTHING));
-        turns.forEach((admissionScenario, each) ->
+        RoundResults plain =
+                Objects.requireNonNull(resultsByScenario.get(AdmissionScenario.NOTHING));
+        resultsByScenario.forEach((admissionScenario, each) ->
                 report.row(
                         admissionScenario.title(),
                         each.latency().summary(2),

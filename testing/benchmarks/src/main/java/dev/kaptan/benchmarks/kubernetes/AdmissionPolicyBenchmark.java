@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
@@ -174,7 +174,7 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                         new ServiceAccountKeys(
                                 keys.getPrivate(), keys.getPublic(), "https://localhost"),
                         List.of(),
-                        AuthorizerOrder.NODE_RBAC,
+                        AuthorizerChainFactory.NODE_RBAC,
                         AdmissionConfig.BUILT_IN,
                         WebhookCaller.NONE,
                         KubeletStatsReader.NONE,

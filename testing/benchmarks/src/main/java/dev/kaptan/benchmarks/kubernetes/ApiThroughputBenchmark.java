@@ -43,7 +43,9 @@ public final class ApiThroughputBenchmark implements Benchmark {
                         report);
             }
             if (watchers > 0) {
-                var fanOut = new ApiWatchFanOut(api, benchmarkNamespace, watchers).measure(time);
+                var fanOut =
+                        new ApiWatchFanOutMeasurement(api, benchmarkNamespace, watchers)
+                                .measure(time);
                 report.row("watch events to " + watchers + " watchers", 1, fanOut, "-");
             }
         }

@@ -58,10 +58,10 @@ public final class DeploymentSchedulingBenchmark implements Benchmark {
     private static RoundTimes measure(RawApiClient api, String namespace, int replicas)
             throws InterruptedException {
         try (var benchmarkNamespace = BenchmarkNamespace.create(api, namespace);
-                var watch = new PodConditionWaiter(api, namespace)) {
-            var created = watch.counting(replicas, PodConditionWaiter.CREATED);
-            var bound = watch.counting(replicas, PodConditionWaiter.BOUND);
-            watch.start();
+                var waiter = new PodConditionWaiter(api, namespace)) {
+            var created = waiter.counting(replicas, PodConditionWaiter.CREATED);
+            var bound = waiter.counting(replicas, PodConditionWaiter.BOUND);
+            waiter.start();
             long start = System.nanoTime();
             api.post(
                     benchmarkNamespace.apps("deployments"),

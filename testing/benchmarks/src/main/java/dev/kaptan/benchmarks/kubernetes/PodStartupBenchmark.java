@@ -4,7 +4,7 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
-import dev.kaptan.benchmarks.process.Shell;
+import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,9 +76,9 @@ public final class PodStartupBenchmark implements Benchmark {
             String image,
             String name)
             throws InterruptedException {
-        try (var watch = new PodConditionWaiter(api, benchmarkNamespace.name())) {
-            var ready = watch.counting(pods, PodConditionWaiter.READY);
-            watch.start();
+        try (var waiter = new PodConditionWaiter(api, benchmarkNamespace.name())) {
+            var ready = waiter.counting(pods, PodConditionWaiter.READY);
+            waiter.start();
             long start = System.nanoTime();
             api.post(
                     benchmarkNamespace.apps("deployments"),
@@ -102,8 +102,8 @@ public final class PodStartupBenchmark implements Benchmark {
     }
 
     private static void runPair(int number, String sandbox, String image) throws Exception {
-        Shell.run("docker", "run", "-d", "--name", sandboxName(number), sandbox);
-        Shell.run(
+        LocalCommandRunner.run("docker", "run", "-d", "--name", sandboxName(number), sandbox);
+        LocalCommandRunner.run(
                 "docker",
                 "run",
                 "-d",
@@ -122,7 +122,7 @@ public final class PodStartupBenchmark implements Benchmark {
             command.add(appName(i));
             command.add(sandboxName(i));
         }
-        Shell.run(command);
+        LocalCommandRunner.run(command);
     }
 
     private static String sandboxName(int number) {

@@ -1,7 +1,7 @@
 package dev.kaptan.benchmarks.kubernetes;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -43,7 +43,7 @@ final class RawApiClient implements AutoCloseable {
 
     static RawApiClient open(Path kubeconfig) {
         return new RawApiClient(
-                ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "benchmark"));
+                KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "benchmark"));
     }
 
     KubernetesClient client() {

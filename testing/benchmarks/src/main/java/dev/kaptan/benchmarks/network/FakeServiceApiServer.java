@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -53,7 +53,7 @@ final class FakeServiceApiServer implements AutoCloseable {
 
     /** Returns a client for such a server, which may run in another process. */
     static KubernetesClient connect(String url) {
-        return ApiConnection.open(
+        return KubernetesClientFactory.open(
                 new Credentials.Explicit(url, null, null, null, null), "benchmark");
     }
 

@@ -3,7 +3,7 @@ package dev.kaptan.benchmarks.network;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.ClosedLoopLoad;
-import dev.kaptan.benchmarks.process.Directories;
+import dev.kaptan.benchmarks.process.DirectoryDeleter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -85,7 +85,7 @@ public final class IngressProxyBenchmark implements Benchmark {
                 others.add(other);
             }
         } finally {
-            Directories.delete(directory);
+            DirectoryDeleter.delete(directory);
         }
         return report(own, others);
     }

@@ -2,8 +2,8 @@ package dev.kaptan.benchmarks.network;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.benchmarks.process.Shell;
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.benchmarks.process.LocalCommandRunner;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A network namespace with its own nftables rules that acts as a host. Requires root. */
-final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
+final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable {
 
     private static final long TIMEOUT_SECONDS = 300;
 
@@ -43,7 +43,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
 
     static NetworkNamespaceHost create(String name) throws IOException, InterruptedException {
         var unique = "kaptan-" + name + "-" + ProcessHandle.current().pid();
-        Shell.run("ip", "netns", "add", unique);
+        LocalCommandRunner.run("ip", "netns", "add", unique);
         var host = new NetworkNamespaceHost(unique);
         host.sh("ip link set lo up");
         return host;
@@ -62,7 +62,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
 
     /** Runs a shell script inside the namespace. */
     void sh(String script) throws IOException, InterruptedException {
-        Shell.run(inNamespace(List.of("sh", "-ec", script)));
+        LocalCommandRunner.run(inNamespace(List.of("sh", "-ec", script)));
     }
 
     @Override
@@ -104,7 +104,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
     @Override
     public boolean run(List<String> command) throws InterruptedException {
         try {
-            Shell.run(inNamespace(command));
+            LocalCommandRunner.run(inNamespace(command));
             return true;
         } catch (IOException | IllegalStateException failed) {
             return false;
@@ -123,7 +123,7 @@ final class NetworkNamespaceHost implements HostAccess, AutoCloseable {
 
     private void delete() {
         try {
-            Shell.run("ip", "netns", "delete", name);
+            LocalCommandRunner.run("ip", "netns", "delete", name);
         } catch (IOException | InterruptedException | IllegalStateException failed) {
             System.err.println(name + " was not deleted: " + failed.getMessage());
         }

@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.network;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
-import dev.kaptan.network.dns.NodeDns;
+import dev.kaptan.network.dns.NodeDnsServer;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class NodeDnsProcess {
     public static void main(String[] args) throws Exception {
         try (var client = FakeServiceApiServer.connect(args[0]);
                 var informers = new SharedInformers(client, SkippedObjectListener.toLog());
-                var dns = NodeDns.start(informers, "cluster.local", Path.of("/dev/null"))) {
+                var dns = NodeDnsServer.start(informers, "cluster.local", Path.of("/dev/null"))) {
             informers.start();
             if (informers.awaitSync(SYNC_TIMEOUT)) {
                 System.out.println(READY + dns.port());

@@ -24,7 +24,7 @@ public final class ServiceDnsBenchmark implements Benchmark {
     /** The result of one server in one round. */
     private record RoundResult(ClosedLoopLoad.LoadResult load, double cpuMicros) {
 
-        static RoundResult of(DnsClients clients, Duration time) throws InterruptedException {
+        static RoundResult of(DnsLoadClients clients, Duration time) throws InterruptedException {
             double before = clients.server().cpuSeconds();
             var load = clients.during(time);
             double cpu = clients.server().cpuSeconds() - before;
@@ -61,8 +61,8 @@ public final class ServiceDnsBenchmark implements Benchmark {
         try (var api = FakeServiceApiServer.of(services);
                 var kaptan = DnsServerProcess.kaptan(api.url());
                 var dnsmasq = DnsServerProcess.dnsmasq(program, services, directory);
-                var here = new DnsClients(kaptan, services, clients);
-                var there = new DnsClients(dnsmasq, services, clients)) {
+                var here = new DnsLoadClients(kaptan, services, clients);
+                var there = new DnsLoadClients(dnsmasq, services, clients)) {
             here.awaitReady();
             there.awaitReady();
             for (int i = -warmUp; i < rounds; i++) {

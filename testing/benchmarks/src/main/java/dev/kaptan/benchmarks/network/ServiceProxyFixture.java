@@ -3,10 +3,10 @@ package dev.kaptan.benchmarks.network;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.network.event.WarningEvents;
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.event.WarningEventReporter;
+import dev.kaptan.network.proxy.NftRuleSource;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 import dev.kaptan.network.proxy.ProxySettings;
-import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -30,7 +30,7 @@ final class ServiceProxyFixture implements AutoCloseable {
     private final ControllerFactory controllers;
     private final ServiceProxy proxy;
 
-    ServiceProxyFixture(String url, HostAccess host) throws InterruptedException {
+    ServiceProxyFixture(String url, PrivilegedHostAccess host) throws InterruptedException {
         var clock = InstantSource.system();
         client = FakeServiceApiServer.connect(url);
         informers = new SharedInformers(client, SkippedObjectListener.toLog());
@@ -49,9 +49,9 @@ final class ServiceProxyFixture implements AutoCloseable {
                                 true),
                         informers,
                         controllers,
-                        RuleSource.NONE,
+                        NftRuleSource.NONE,
                         () -> "",
-                        new WarningEvents((object, reason, message) -> {}, clock));
+                        new WarningEventReporter((object, reason, message) -> {}, clock));
         informers.start();
         if (!informers.awaitSync(SYNC_TIMEOUT)) {
             throw new IllegalStateException("the informers did not sync within " + SYNC_TIMEOUT);

@@ -27,7 +27,7 @@ public record KaptanLauncher(Path script, Path data, int port, int statePort) {
         var args = new ArrayList<>(List.of(script.toString()));
         args.addAll(List.of(command));
         args.addAll(List.of("--data-dir=" + data, "--port=" + port, "--state-port=" + statePort));
-        Shell.run(args);
+        LocalCommandRunner.run(args);
     }
 
     /** Returns the process of the running cluster. */

@@ -41,7 +41,7 @@ public record ProcessUsage(long pid) {
 
     /** Returns a JVM's live heap size. The class histogram triggers a full GC first. */
     public long liveHeapBytes() throws IOException, InterruptedException {
-        String histogram = Shell.run("jcmd", Long.toString(pid), "GC.class_histogram");
+        String histogram = LocalCommandRunner.run("jcmd", Long.toString(pid), "GC.class_histogram");
         String total = histogram.substring(histogram.lastIndexOf("Total")).strip();
         return Long.parseLong(total.split("\\s+")[2]);
     }

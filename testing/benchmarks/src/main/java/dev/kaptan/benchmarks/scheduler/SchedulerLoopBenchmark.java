@@ -35,11 +35,13 @@ public final class SchedulerLoopBenchmark implements Benchmark {
 
     @Override
     public BenchmarkReport run() throws InterruptedException {
-        var rounds = new ArrayList<SchedulingRounds>();
-        rounds.add(new SchedulingRounds(new SchedulingWorkload(nodes, pods, zones, heartbeats, 0)));
+        var rounds = new ArrayList<SchedulingWorkloadRunner>();
+        rounds.add(
+                new SchedulingWorkloadRunner(
+                        new SchedulingWorkload(nodes, pods, zones, heartbeats, 0)));
         if (apart > 0) {
             rounds.add(
-                    new SchedulingRounds(
+                    new SchedulingWorkloadRunner(
                             new SchedulingWorkload(nodes, pods, zones, heartbeats, apart)));
         }
         for (int round = 0; round <= count; round++) {

@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.scheduler;
 
-import dev.kaptan.helpers.resource.Resources;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
@@ -8,17 +8,17 @@ import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.loop.ApiExecutor;
 import dev.kaptan.scheduler.loop.Scheduler;
+import dev.kaptan.scheduler.loop.SchedulerApiWriters;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
-import dev.kaptan.scheduler.loop.SchedulerPorts;
 import dev.kaptan.scheduler.loop.SchedulingReporter;
 import dev.kaptan.scheduler.model.AffinityTerm;
 import dev.kaptan.scheduler.model.NodeDescription;
+import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
-import dev.kaptan.scheduler.model.PodSelector;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
@@ -55,27 +55,27 @@ final class SchedulingRound {
                             List.of(),
                             List.of(
                                     new AffinityTerm(
-                                            new PodSelector(
+                                            new ParsedLabelSelector(
                                                     List.of(
                                                             new SelectorRequirement(
                                                                     ANTI_AFFINITY_LABEL,
                                                                     SelectorRequirement.Operator.IN,
                                                                     Set.of("yes")))),
                                             Set.of("default"),
-                                            PodSelector.NOTHING,
+                                            ParsedLabelSelector.NOTHING,
                                             "kubernetes.io/hostname")),
                             List.of(),
                             List.of()));
 
-    private final SchedulingWorkload shape;
+    private final SchedulingWorkload workload;
     private final Map<String, PodInfo> pods = new ConcurrentHashMap<>();
     private final CountDownLatch bound;
     private final Scheduler scheduler;
 
-    SchedulingRound(SchedulingWorkload shape, int seed) {
-        this.shape = shape;
-        this.bound = new CountDownLatch(shape.pods());
-        for (int i = 0; i < shape.pods(); i++) {
+    SchedulingRound(SchedulingWorkload workload, int seed) {
+        this.workload = workload;
+        this.bound = new CountDownLatch(workload.pods());
+        for (int i = 0; i < workload.pods(); i++) {
             PodInfo pod = pod(i);
             this.pods.put(pod.uid(), pod);
         }
@@ -91,7 +91,7 @@ final class SchedulingRound {
                                 StandardPlugins.filters(),
                                 DisruptionBudgetLookup.NONE,
                                 new SplittableRandom(seed)),
-                        new SchedulerPorts(
+                        new SchedulerApiWriters(
                                 this::confirm, (victim, preemptor) -> {}, new ErrorOnlyReporter()),
                         new ApiExecutor(Executors.newVirtualThreadPerTaskExecutor(), 32),
                         new SchedulerMetrics(
@@ -102,7 +102,7 @@ final class SchedulingRound {
     }
 
     double podsPerSecond() throws InterruptedException {
-        for (int i = 0; i < shape.nodes(); i++) {
+        for (int i = 0; i < workload.nodes(); i++) {
             scheduler.eventHandlers().nodeUpdated(node(i, 0));
         }
         pods.values().forEach(scheduler.eventHandlers()::podUpdated);
@@ -125,10 +125,10 @@ final class SchedulingRound {
     }
 
     private void sendHeartbeats() {
-        for (int i = 0; shape.heartbeats() > 0; i++) {
-            scheduler.eventHandlers().nodeUpdated(node(i % shape.nodes(), i % 2));
+        for (int i = 0; workload.heartbeats() > 0; i++) {
+            scheduler.eventHandlers().nodeUpdated(node(i % workload.nodes(), i % 2));
             try {
-                TimeUnit.NANOSECONDS.sleep(1_000_000_000L / shape.heartbeats());
+                TimeUnit.NANOSECONDS.sleep(1_000_000_000L / workload.heartbeats());
             } catch (InterruptedException over) {
                 return;
             }
@@ -149,18 +149,18 @@ final class SchedulingRound {
                         "generation",
                         Integer.toString(generation),
                         "topology.kubernetes.io/zone",
-                        "zone-" + number % shape.zones()),
+                        "zone-" + number % workload.zones()),
                 List.of(),
                 false,
                 NodeDescription.Readiness.READY,
-                new Resources(32_000, 256L << 30, 100L << 30, Map.of()),
+                new ComputeResourceAmounts(32_000, 256L << 30, 100L << 30, Map.of()),
                 110,
                 Map.of());
     }
 
     private PodInfo pod(int number) {
-        boolean apart = shape.hasAntiAffinity(number);
-        var requests = new Resources(100, 500L << 20, 0, Map.of());
+        boolean apart = workload.hasAntiAffinity(number);
+        var requests = new ComputeResourceAmounts(100, 500L << 20, 0, Map.of());
         return new PodInfo(
                 new PodId("default", "pod-" + number, "uid-" + number),
                 Map.of("app", "app-" + number % OWNERS, ANTI_AFFINITY_LABEL, apart ? "yes" : "no"),

@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
-import dev.kaptan.benchmarks.process.Directories;
+import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.KaptanLauncher;
 
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ public final class ApiServerComparisonBenchmark implements Benchmark {
             var other = other(directory, port + PORTS_PER_SERVER);
             return measure(List.of(own, other));
         } finally {
-            Directories.delete(directory);
+            DirectoryDeleter.delete(directory);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 
@@ -20,7 +20,8 @@ record ApiServerEndpoint(int port, SSLContext tls) {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     static ApiServerEndpoint of(int port, Path kubeconfig) throws IOException {
-        try (var client = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "benchmark")) {
+        try (var client =
+                KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "benchmark")) {
             var config = client.getConfiguration();
             var tls = SSLContext.getInstance("TLS");
             tls.init(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config), null);

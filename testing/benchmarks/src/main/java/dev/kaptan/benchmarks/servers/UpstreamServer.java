@@ -1,6 +1,6 @@
 package dev.kaptan.benchmarks.servers;
 
-import dev.kaptan.benchmarks.process.Directories;
+import dev.kaptan.benchmarks.process.DirectoryDeleter;
 import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
@@ -93,7 +93,7 @@ final class UpstreamServer implements ServerUnderTest {
     @Override
     public void reset() throws IOException, InterruptedException {
         stop();
-        Directories.delete(directory);
+        DirectoryDeleter.delete(directory);
     }
 
     @Override

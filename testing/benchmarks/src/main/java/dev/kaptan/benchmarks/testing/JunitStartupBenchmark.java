@@ -3,7 +3,7 @@ package dev.kaptan.benchmarks.testing;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
-import dev.kaptan.benchmarks.process.Shell;
+import dev.kaptan.benchmarks.process.LocalCommandRunner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -117,7 +117,7 @@ public final class JunitStartupBenchmark implements Benchmark {
     private static List<TestClassTimings> measure(Class<?> tests, int classes)
             throws IOException, InterruptedException {
         var output =
-                Shell.run(
+                LocalCommandRunner.run(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         classPath(),

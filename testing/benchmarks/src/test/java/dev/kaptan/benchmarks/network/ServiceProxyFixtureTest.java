@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.network.proxy.HostAccess;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,8 +21,8 @@ class ServiceProxyFixtureTest {
 
     private final BlockingQueue<String> scripts = new LinkedBlockingQueue<>();
 
-    private final HostAccess host =
-            new HostAccess() {
+    private final PrivilegedHostAccess host =
+            new PrivilegedHostAccess() {
                 @Override
                 public String runNft(String script) {
                     scripts.add(script);

@@ -24,7 +24,7 @@ final class HistoryReplayer {
     private final LeaseLifetimes leases;
     private final ViolationCollector violations;
     private final ObservedRevisions observedRevisions;
-    private final UnacknowledgedCallMatcher lost;
+    private final UnacknowledgedCallMatcher matcher;
     private final Map<Long, RecordedCall> writers = new HashMap<>();
     private final Map<Long, List<RecordedCall>> revokes = new HashMap<>();
     private final List<ModelState> states = new ArrayList<>();
@@ -36,7 +36,7 @@ final class HistoryReplayer {
         this.leases = leases;
         this.violations = violations;
         this.observedRevisions = new ObservedRevisions(history);
-        this.lost = new UnacknowledgedCallMatcher(history, leases, observedRevisions);
+        this.matcher = new UnacknowledgedCallMatcher(history, leases, observedRevisions);
     }
 
     RevisionTimeline run() {
@@ -48,7 +48,7 @@ final class HistoryReplayer {
                 revision++) {
             replay(revision, states.getLast());
         }
-        return new RevisionTimeline(states, changes, lost.match(violations));
+        return new RevisionTimeline(states, changes, matcher.match(violations));
     }
 
     private void index(RecordedCall call) {
@@ -84,7 +84,7 @@ final class HistoryReplayer {
             append(skip(before), List.of());
             return;
         }
-        var ended = writer == null ? lost.explain(revision, before, seen) : null;
+        var ended = writer == null ? matcher.explain(revision, before, seen) : null;
         var left = ended == null ? before : withoutLease(before, ended);
         append(left.after(seen), restorePrevious(before, seen));
     }
@@ -113,7 +113,7 @@ final class HistoryReplayer {
         if (!(expected instanceof ModelTransition.Applied(var next, var response, var created))
                 || created.isEmpty()) {
             violations.add(
-                    Violation.Kind.WRONG_ANSWER,
+                    Violation.Kind.WRONG_RESPONSE,
                     "%s; given the preceding state, expected %s",
                     call,
                     expected);
@@ -121,7 +121,7 @@ final class HistoryReplayer {
         }
         if (call.outcome() instanceof CallOutcome.Succeeded(long revision, var actual)
                 && !actual.equals(response)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, response);
+            violations.add(Violation.Kind.WRONG_RESPONSE, "%s; expected %s", call, response);
         }
         append(next, created);
         return true;

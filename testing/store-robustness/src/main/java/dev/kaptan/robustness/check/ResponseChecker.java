@@ -7,7 +7,7 @@ import dev.kaptan.robustness.model.EtcdModel;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
 import dev.kaptan.robustness.model.ModelTransition;
-import dev.kaptan.robustness.model.RejectionReason;
+import dev.kaptan.robustness.model.StoreErrorCode;
 
 /**
  * Checks reads, failed transactions and rejections against the state at the response's revision.
@@ -64,11 +64,11 @@ final class ResponseChecker {
             RecordedCall call, ModelRequest.Get get, long revision, ModelResponse modelResponse) {
         long read = get.revision() == 0 ? revision : get.revision();
         if (read > revision || !timeline.covers(revision)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s refers to an unknown revision", call);
+            violations.add(Violation.Kind.WRONG_RESPONSE, "%s refers to an unknown revision", call);
         } else if (get.revision() != 0
                 && read < CompactionBounds.acknowledged(history, call.start())) {
             violations.add(
-                    Violation.Kind.WRONG_ANSWER,
+                    Violation.Kind.WRONG_RESPONSE,
                     "%s reads a revision that was already compacted",
                     call);
         } else if (timeline.covers(read)) {
@@ -96,17 +96,17 @@ final class ResponseChecker {
         if (!(expected instanceof ModelTransition.Applied(var next, var modelResponse, var changes))
                 || !changes.isEmpty()
                 || !modelResponse.equals(actual)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, expected);
+            violations.add(Violation.Kind.WRONG_RESPONSE, "%s; expected %s", call, expected);
         }
     }
 
     private void expect(RecordedCall call, ModelResponse actual, ModelResponse expected) {
         if (!actual.equals(expected)) {
-            violations.add(Violation.Kind.WRONG_ANSWER, "%s; expected %s", call, expected);
+            violations.add(Violation.Kind.WRONG_RESPONSE, "%s; expected %s", call, expected);
         }
     }
 
-    private void checkRejection(RecordedCall call, RejectionReason reason) {
+    private void checkRejection(RecordedCall call, StoreErrorCode reason) {
         boolean justified =
                 switch (reason) {
                     case COMPACTED -> mayBeCompacted(call);
@@ -116,7 +116,7 @@ final class ResponseChecker {
                     case LEASE_EXISTS, DUPLICATE_KEY -> false;
                 };
         if (!justified) {
-            violations.add(Violation.Kind.WRONG_REFUSAL, "%s", call);
+            violations.add(Violation.Kind.WRONG_REJECTION, "%s", call);
         }
     }
 

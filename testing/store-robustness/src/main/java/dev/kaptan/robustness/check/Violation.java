@@ -12,9 +12,9 @@ public record Violation(Kind kind, String text) {
         /** A revision exists without a change. */
         MISSING_REVISION,
         /** A response contradicts the state at its revision. */
-        WRONG_ANSWER,
+        WRONG_RESPONSE,
         /** A request was rejected for a reason that did not apply. */
-        WRONG_REFUSAL,
+        WRONG_REJECTION,
         /** A call observed a state older than one known before it began. */
         STALE,
         /** A lease expired too early, or was used after it ended. */

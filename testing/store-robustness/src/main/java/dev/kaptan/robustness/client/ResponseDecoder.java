@@ -13,7 +13,7 @@ import dev.kaptan.robustness.history.WatchDelivery;
 import dev.kaptan.robustness.model.ModelEvent;
 import dev.kaptan.robustness.model.ModelKeyValue;
 import dev.kaptan.robustness.model.ModelResponse;
-import dev.kaptan.robustness.model.RejectionReason;
+import dev.kaptan.robustness.model.StoreErrorCode;
 
 import io.grpc.Status;
 
@@ -103,16 +103,16 @@ final class ResponseDecoder {
                 : new CallOutcome.Rejected(reason);
     }
 
-    private static @Nullable RejectionReason rejection(String text) {
+    private static @Nullable StoreErrorCode rejection(String text) {
         return switch (text) {
             case "etcdserver: mvcc: required revision has been compacted" ->
-                    RejectionReason.COMPACTED;
+                    StoreErrorCode.COMPACTED;
             case "etcdserver: mvcc: required revision is a future revision" ->
-                    RejectionReason.FUTURE_REVISION;
-            case "etcdserver: requested lease not found" -> RejectionReason.LEASE_NOT_FOUND;
-            case "etcdserver: lease already exists" -> RejectionReason.LEASE_EXISTS;
-            case "etcdserver: duplicate key given in txn request" -> RejectionReason.DUPLICATE_KEY;
-            case "etcdserver: mvcc: database space exceeded" -> RejectionReason.NO_SPACE;
+                    StoreErrorCode.FUTURE_REVISION;
+            case "etcdserver: requested lease not found" -> StoreErrorCode.LEASE_NOT_FOUND;
+            case "etcdserver: lease already exists" -> StoreErrorCode.LEASE_EXISTS;
+            case "etcdserver: duplicate key given in txn request" -> StoreErrorCode.DUPLICATE_KEY;
+            case "etcdserver: mvcc: database space exceeded" -> StoreErrorCode.NO_SPACE;
             default -> null;
         };
     }

@@ -68,7 +68,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Creates a member that replicates with others. */
     static ClusterMember withPeers(
-            ConnectionOwnerResolver others,
+            ConnectionOwnerResolver ownerResolver,
             String name,
             Path directory,
             boolean ownDisk,
@@ -80,8 +80,8 @@ public final class ClusterMember implements AutoCloseable {
         var clients =
                 new TcpProxy(
                         ports.next(), name, clientPort, port -> SimulatedNetwork.CLIENTS, network);
-        var links = links(others, name, ports.next(), peerPort, network);
-        var alternateProxy = links(others, name, ports.next(), peerPort, network);
+        var links = links(ownerResolver, name, ports.next(), peerPort, network);
+        var alternateProxy = links(ownerResolver, name, ports.next(), peerPort, network);
         alternateProxy.disable();
         // Mount the disk last, so that an earlier failure cannot leave it mounted.
         var disk =
@@ -93,13 +93,14 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private static TcpProxy links(
-            ConnectionOwnerResolver others,
+            ConnectionOwnerResolver ownerResolver,
             String name,
             int port,
             int peerPort,
             SimulatedNetwork network)
             throws IOException {
-        return new TcpProxy(port, name, peerPort, from -> others.ownerOf(from, port), network);
+        return new TcpProxy(
+                port, name, peerPort, from -> ownerResolver.ownerOf(from, port), network);
     }
 
     /** Creates an instance that uses a database. */
@@ -159,7 +160,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Returns whether the process exited unexpectedly. */
-    public boolean hasDied() {
+    public boolean hasCrashed() {
         return process != null && !isRunning() && !exitExpected;
     }
 

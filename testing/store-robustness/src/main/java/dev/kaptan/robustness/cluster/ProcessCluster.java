@@ -85,7 +85,7 @@ public final class ProcessCluster implements AutoCloseable {
      * inspection.
      */
     public void start(ClusterMember member) throws IOException {
-        if (!member.isRunning() && !member.hasDied()) {
+        if (!member.isRunning() && !member.hasCrashed()) {
             member.start(engine, members.stream().map(ClusterMember::peer).toList());
         }
     }

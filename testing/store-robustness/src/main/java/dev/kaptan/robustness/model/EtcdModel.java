@@ -41,7 +41,7 @@ public final class EtcdModel {
 
     private static ModelTransition grant(ModelState state, long id, long ttl) {
         if (state.leases().containsKey(id)) {
-            return new ModelTransition.Rejected(RejectionReason.LEASE_EXISTS);
+            return new ModelTransition.Rejected(StoreErrorCode.LEASE_EXISTS);
         }
         var leases = new TreeMap<>(state.leases());
         leases.put(id, ttl);
@@ -51,7 +51,7 @@ public final class EtcdModel {
 
     private static ModelTransition revoke(ModelState state, long id) {
         if (!state.leases().containsKey(id)) {
-            return new ModelTransition.Rejected(RejectionReason.LEASE_NOT_FOUND);
+            return new ModelTransition.Rejected(StoreErrorCode.LEASE_NOT_FOUND);
         }
         var leases = new TreeMap<>(state.leases());
         leases.remove(id);
@@ -70,10 +70,10 @@ public final class EtcdModel {
 
     private static ModelTransition compact(ModelState state, long revision) {
         if (revision <= state.compacted()) {
-            return new ModelTransition.Rejected(RejectionReason.COMPACTED);
+            return new ModelTransition.Rejected(StoreErrorCode.COMPACTED);
         }
         if (revision > state.revision()) {
-            return new ModelTransition.Rejected(RejectionReason.FUTURE_REVISION);
+            return new ModelTransition.Rejected(StoreErrorCode.FUTURE_REVISION);
         }
         return new ModelTransition.Applied(
                 state.withCompacted(revision), new ModelResponse.Compacted(), List.of());
@@ -120,7 +120,7 @@ public final class EtcdModel {
 
         private ModelResponse put(ModelRequest.Put put) {
             if (put.lease() != 0 && !before.leases().containsKey(put.lease())) {
-                throw new RejectedException(RejectionReason.LEASE_NOT_FOUND);
+                throw new RejectedException(StoreErrorCode.LEASE_NOT_FOUND);
             }
             long revision = before.revision() + 1;
             var previous = now.items().get(put.key());
@@ -149,7 +149,7 @@ public final class EtcdModel {
 
         private ModelResponse get(ModelRequest.Get get) {
             if (get.revision() > now.revision()) {
-                throw new RejectedException(RejectionReason.FUTURE_REVISION);
+                throw new RejectedException(StoreErrorCode.FUTURE_REVISION);
             }
             if (get.revision() != 0 && get.revision() < now.revision()) {
                 throw new IllegalArgumentException(
@@ -182,9 +182,9 @@ public final class EtcdModel {
 
     private static final class RejectedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        private final RejectionReason reason;
+        private final StoreErrorCode reason;
 
-        RejectedException(RejectionReason reason) {
+        RejectedException(StoreErrorCode reason) {
             super(null, null, false, false);
             this.reason = reason;
         }

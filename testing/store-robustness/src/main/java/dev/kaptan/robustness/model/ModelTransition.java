@@ -13,5 +13,5 @@ public sealed interface ModelTransition {
         }
     }
 
-    record Rejected(RejectionReason reason) implements ModelTransition {}
+    record Rejected(StoreErrorCode reason) implements ModelTransition {}
 }

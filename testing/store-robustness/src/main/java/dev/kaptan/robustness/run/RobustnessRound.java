@@ -174,7 +174,7 @@ final class RobustnessRound {
             long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
             int attempt = 0;
             while (!write(member, phase + attempt++)) {
-                if (member.hasDied()) {
+                if (member.hasCrashed()) {
                     stuck.add(member.name() + " exited unexpectedly, see its log");
                     return;
                 }

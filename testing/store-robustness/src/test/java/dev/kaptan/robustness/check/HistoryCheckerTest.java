@@ -14,7 +14,7 @@ import dev.kaptan.robustness.model.ModelKeyValue;
 import dev.kaptan.robustness.model.ModelRequest;
 import dev.kaptan.robustness.model.ModelResponse;
 import dev.kaptan.robustness.model.ModelState;
-import dev.kaptan.robustness.model.RejectionReason;
+import dev.kaptan.robustness.model.StoreErrorCode;
 
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class HistoryCheckerTest {
     @Test
     void detectsALostAcknowledgedWrite() {
         mutateCalls(
-                Kind.WRONG_ANSWER,
+                Kind.WRONG_RESPONSE,
                 call -> call.request() instanceof ModelRequest.Put,
                 call ->
                         withResponse(
@@ -116,7 +116,7 @@ class HistoryCheckerTest {
     @Test
     void detectsAReadOfWrongData() {
         mutateCalls(
-                Kind.WRONG_ANSWER,
+                Kind.WRONG_RESPONSE,
                 call -> call.request() instanceof ModelRequest.Get,
                 call ->
                         withResponse(
@@ -242,9 +242,9 @@ class HistoryCheckerTest {
                         5 * second + 1,
                         new CallOutcome.Succeeded(1, new ModelResponse.LeaseKeptAlive(5)));
         var put = new ModelRequest.Put("k", "v", 7, false);
-        var gone = new CallOutcome.Rejected(RejectionReason.LEASE_NOT_FOUND);
+        var gone = new CallOutcome.Rejected(StoreErrorCode.LEASE_NOT_FOUND);
         var early = new RecordedCall("c", "m", put, 7 * second, 8 * second, gone);
-        assertKinds(history(1, List.of(grant, renewal, early), List.of()), Kind.WRONG_REFUSAL);
+        assertKinds(history(1, List.of(grant, renewal, early), List.of()), Kind.WRONG_REJECTION);
         var late = new RecordedCall("c", "m", put, 10 * second, 11 * second, gone);
         assertKinds(history(1, List.of(grant, renewal, late), List.of()));
 
@@ -301,8 +301,8 @@ class HistoryCheckerTest {
         var get = ModelRequest.Get.at(KeySpan.ALL, 1);
         var rejected =
                 new RecordedCall(
-                        "c", "m", get, 1, 2, new CallOutcome.Rejected(RejectionReason.COMPACTED));
-        assertKinds(history(1, List.of(rejected), List.of()), Kind.WRONG_REFUSAL);
+                        "c", "m", get, 1, 2, new CallOutcome.Rejected(StoreErrorCode.COMPACTED));
+        assertKinds(history(1, List.of(rejected), List.of()), Kind.WRONG_REJECTION);
     }
 
     /** Mutates the matching calls of each history, one at a time for the first few. */

@@ -230,7 +230,7 @@ class FaultsUnderLoadIT {
     private static void awaitReady(ClusterMember member) throws InterruptedException {
         var put = new ModelRequest.Put("answers/" + member.name(), "yes", 0, false);
         Polling.await("a write through " + member.name())
-                .failFast("the member exited", member::hasDied)
+                .failFast("the member exited", member::hasCrashed)
                 .until(() -> {
                     try (var client = new MemberClient(member.port())) {
                         return client.call(put, Duration.ofSeconds(10))

@@ -50,7 +50,7 @@ public record AdmissionRequest(
     }
 
     /** Returns the state that controls the second round of mutating plugins. */
-    public Reinvocation reinvocation() {
+    public ChainReinvocationState reinvocation() {
         return effects.reinvocation();
     }
 

@@ -108,7 +108,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
         ObjectNode old = request.old() == null ? Json.object() : request.old();
         var labels =
-                KubeletLabels.forbidden(
+                KubeletLabelPolicy.forbidden(
                         Json.at(old, "metadata", "labels"),
                         Json.at(request.object(), "metadata", "labels"));
         if (request.operation() == Operation.CREATE) {

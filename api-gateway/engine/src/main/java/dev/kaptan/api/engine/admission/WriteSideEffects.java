@@ -13,9 +13,9 @@ public final class WriteSideEffects implements AutoCloseable {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<Reservation> reservations = new ArrayList<>();
-    private final Reinvocation reinvocation = new Reinvocation();
+    private final ChainReinvocationState reinvocation = new ChainReinvocationState();
 
-    Reinvocation reinvocation() {
+    ChainReinvocationState reinvocation() {
         return reinvocation;
     }
 

@@ -111,10 +111,10 @@ public final class ClusterBootstrap {
      * @param extensions as for {@link #run}
      * @param others an additional task to run every few seconds
      */
-    public BootstrapObjectRestorer restore(Map<String, String> extensions, Runnable others) {
+    public BootstrapTaskScheduler restore(Map<String, String> extensions, Runnable others) {
         var levels = flows.priorityLevels();
         var schemas = flows.flowSchemas();
-        return new BootstrapObjectRestorer(
+        return new BootstrapTaskScheduler(
                 List.of(
                         new DeletedDefaultsRestorer(() -> defaults(extensions), pipeline),
                         () -> {

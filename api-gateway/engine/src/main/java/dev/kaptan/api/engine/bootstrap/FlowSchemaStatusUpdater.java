@@ -7,7 +7,7 @@ import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.registry.write.WriteScope;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 
@@ -78,10 +78,10 @@ final class FlowSchemaStatusUpdater {
                 .map(schema -> () -> write(schema));
     }
 
-    private CrdCondition condition(ObjectNode schema) {
+    private JsonStatusCondition condition(ObjectNode schema) {
         String level = Json.text(schema, "spec", "priorityLevelConfiguration", "name");
         boolean missing = levels.cache().withOwnWrites().get(levels.key("", level)) == null;
-        return new CrdCondition(
+        return new JsonStatusCondition(
                 "Dangling",
                 missing,
                 missing ? "NotFound" : "Found",

@@ -84,10 +84,10 @@ final class LeaseEndpointReconciler {
             if (own != null) {
                 store.delete(own.key(), own.modRevision());
             }
-        } catch (StoreException away) {
+        } catch (StoreException unavailable) {
             LOG.debug(
                     "Failed to delete this server's lease, which will expire instead: {}",
-                    away.getMessage());
+                    unavailable.getMessage());
         }
     }
 }

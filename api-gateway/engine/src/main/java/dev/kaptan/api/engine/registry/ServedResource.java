@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
-import dev.kaptan.api.engine.storage.object.StoredJson;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
@@ -30,12 +30,12 @@ public final class ServedResource {
 
     private final Kind kind;
     private final StoredResource storedResource;
-    private final @Nullable StorageConversion form;
+    private final @Nullable StorageConversion conversion;
 
     ServedResource(Kind kind, StoredResource storedResource) {
         this.kind = kind;
         this.storedResource = storedResource;
-        this.form = kind.strategy().storageConversion();
+        this.conversion = kind.strategy().storageConversion();
     }
 
     public Kind kind() {
@@ -105,17 +105,17 @@ public final class ServedResource {
 
     /** Converts a cached object to this version. */
     public CachedObject served(CachedObject cached) {
-        return form == null || isServedForm(cached.stored())
+        return conversion == null || isServedForm(cached.stored())
                 ? cached
-                : cached.withBytes(StoredJson.toStore(form.fromStored(cached.tree())));
+                : cached.withBytes(StoredJsonCodec.toStore(conversion.fromStored(cached.tree())));
     }
 
     private boolean isServedForm(byte[] json) {
-        return StoredJson.hasApiVersion(json, kind.apiVersion());
+        return StoredJsonCodec.hasApiVersion(json, kind.apiVersion());
     }
 
     public List<CachedObject> served(List<CachedObject> cached) {
-        if (form == null) {
+        if (conversion == null) {
             return cached;
         }
         List<CachedObject> others =
@@ -124,12 +124,12 @@ public final class ServedResource {
             return cached;
         }
         var converted =
-                form.fromStored(others.stream().map(CachedObject::tree).toList()).iterator();
+                conversion.fromStored(others.stream().map(CachedObject::tree).toList()).iterator();
         return cached.stream()
                 .map(each ->
                         isServedForm(each.stored())
                                 ? each
-                                : each.withBytes(StoredJson.toStore(converted.next())))
+                                : each.withBytes(StoredJsonCodec.toStore(converted.next())))
                 .toList();
     }
 
@@ -143,9 +143,9 @@ public final class ServedResource {
 
     private byte[] servedJson(Entry entry) {
         byte[] json = storedResource.json(entry);
-        return form == null || isServedForm(json)
+        return conversion == null || isServedForm(json)
                 ? json
-                : StoredJson.toStore(form.fromStored(Json.parseObject(json)));
+                : StoredJsonCodec.toStore(conversion.fromStored(Json.parseObject(json)));
     }
 
     /**
@@ -156,7 +156,7 @@ public final class ServedResource {
         Entry entry = storedResource.get(key);
         return entry == null
                 ? null
-                : StoredJson.withRevision(servedJson(entry), entry.modRevision());
+                : StoredJsonCodec.withRevision(servedJson(entry), entry.modRevision());
     }
 
     /** Reads an object's latest state from the store. */
@@ -206,7 +206,8 @@ public final class ServedResource {
 
     private StoredObject stored(Entry entry) {
         return new StoredObject(
-                StoredJson.fromStored(servedJson(entry), entry.modRevision()), entry.modRevision());
+                StoredJsonCodec.fromStored(servedJson(entry), entry.modRevision()),
+                entry.modRevision());
     }
 
     /**
@@ -215,7 +216,9 @@ public final class ServedResource {
      * @param expected 0 if the object must not exist
      */
     public ConditionalWriteResult write(String key, ObjectNode object, long expected) {
-        byte[] json = StoredJson.clientObjectToStore(form == null ? object : form.toStored(object));
+        byte[] json =
+                StoredJsonCodec.clientObjectToStore(
+                        conversion == null ? object : conversion.toStored(object));
         return toResult(storedResource.put(key, json, expected), object);
     }
 
@@ -227,7 +230,7 @@ public final class ServedResource {
     private ConditionalWriteResult toResult(WriteOutcome outcome, ObjectNode object) {
         return switch (outcome) {
             case WriteOutcome.Done(long revision) -> {
-                StoredJson.setRevision(object, revision);
+                StoredJsonCodec.setRevision(object, revision);
                 yield new ConditionalWriteResult.Done(new StoredObject(object, revision));
             }
             case WriteOutcome.Conflict(@Nullable Entry current) ->

@@ -6,7 +6,7 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
-import dev.kaptan.api.engine.storage.object.StoredJson;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
@@ -130,7 +130,7 @@ final class StoredResource implements AutoCloseable {
                     fields,
                     entry.key(),
                     entry.modRevision(),
-                    revised ? StoredJson.toStore(tree) : json,
+                    revised ? StoredJsonCodec.toStore(tree) : json,
                     tree);
         } catch (RuntimeException e) {
             if (e instanceof StoreException away
@@ -163,7 +163,7 @@ final class StoredResource implements AutoCloseable {
             return known.stored();
         }
         ObjectNode tree = Json.parseObject(json);
-        return strategy.coerceStored(tree) ? StoredJson.toStore(tree) : json;
+        return strategy.coerceStored(tree) ? StoredJsonCodec.toStore(tree) : json;
     }
 
     WriteOutcome put(String key, byte[] json, long expected) {

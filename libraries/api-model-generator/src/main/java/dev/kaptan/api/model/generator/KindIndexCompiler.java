@@ -46,7 +46,7 @@ public final class KindIndexCompiler {
         var input = KindDeclarations.read(declarations);
         var definitions = new OpenApiDefinitionCompiler(input).compile();
         var zeroValues =
-                new SignificantZeroValues(
+                new SignificantZeroValueFields(
                         KindDeclarations.parse(protobuf.resolve("zero-values.yaml")));
         definitions.forEach(zeroValues::addOmitted);
         write(output.resolve("kinds.json"), input.index());

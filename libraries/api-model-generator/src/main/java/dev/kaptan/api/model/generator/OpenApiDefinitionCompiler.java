@@ -116,8 +116,8 @@ final class OpenApiDefinitionCompiler {
         if (description != null) {
             definition.put("description", description.description());
         }
-        var shape = new ModelClassIntrospector(type -> addReference(type, task.name()));
-        Map<String, ObjectNode> properties = shape.properties(task.model());
+        var introspector = new ModelClassIntrospector(type -> addReference(type, task.name()));
+        Map<String, ObjectNode> properties = introspector.properties(task.model());
         if (!properties.isEmpty()) {
             ObjectNode json = definition.putObject("properties");
             properties.forEach(json::set);

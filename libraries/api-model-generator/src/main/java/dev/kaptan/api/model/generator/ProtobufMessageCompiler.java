@@ -25,11 +25,12 @@ final class ProtobufMessageCompiler {
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1";
 
     private final Map<String, ObjectNode> definitions;
-    private final SignificantZeroValues zeroValues;
+    private final SignificantZeroValueFields zeroValues;
     private final Map<String, ObjectNode> messages = new TreeMap<>();
     private final ArrayDeque<Descriptor> tasks = new ArrayDeque<>();
 
-    ProtobufMessageCompiler(Map<String, ObjectNode> definitions, SignificantZeroValues zeroValues) {
+    ProtobufMessageCompiler(
+            Map<String, ObjectNode> definitions, SignificantZeroValueFields zeroValues) {
         this.definitions = definitions;
         this.zeroValues = zeroValues;
     }

@@ -19,15 +19,15 @@ public final class ApplyConflictException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Map<FieldOwner, FieldSet> conflicts;
+    private final transient Map<FieldManagerIdentity, FieldSet> conflicts;
     private final transient List<Cause> causes;
 
-    ApplyConflictException(Map<FieldOwner, FieldSet> conflicts) {
+    ApplyConflictException(Map<FieldManagerIdentity, FieldSet> conflicts) {
         this(conflicts, paths(conflicts));
     }
 
     private ApplyConflictException(
-            Map<FieldOwner, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
+            Map<FieldManagerIdentity, FieldSet> conflicts, TreeMap<String, List<String>> paths) {
         super(message(paths), null, false, false);
         var all = new ArrayList<Cause>();
         paths.forEach((fieldOwner, fields) ->
@@ -46,7 +46,7 @@ public final class ApplyConflictException extends RuntimeException {
      * remains.
      */
     @Nullable ApplyConflictException without(FieldSet permitted) {
-        var left = new HashMap<FieldOwner, FieldSet>();
+        var left = new HashMap<FieldManagerIdentity, FieldSet>();
         conflicts.forEach((fieldOwner, fields) -> {
             FieldSet others = fields.difference(permitted);
             if (!others.isEmpty()) {
@@ -56,7 +56,8 @@ public final class ApplyConflictException extends RuntimeException {
         return left.isEmpty() ? null : new ApplyConflictException(left);
     }
 
-    private static TreeMap<String, List<String>> paths(Map<FieldOwner, FieldSet> conflicts) {
+    private static TreeMap<String, List<String>> paths(
+            Map<FieldManagerIdentity, FieldSet> conflicts) {
         var paths = new TreeMap<String, List<String>>();
         conflicts.forEach((fieldOwner, fields) ->
                 fields.forEach(path ->

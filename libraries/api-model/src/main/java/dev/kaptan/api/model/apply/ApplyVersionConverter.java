@@ -34,10 +34,4 @@ public interface ApplyVersionConverter {
      * if the version is not served.
      */
     @Nullable TypedObject convert(ObjectNode object, String apiVersion);
-
-    /** Returns a converter for a kind with a single version. */
-    static ApplyVersionConverter only(String served, Schema schema) {
-        return (object, apiVersion) ->
-                apiVersion.equals(served) ? new TypedObject(object, schema) : null;
-    }
 }

@@ -103,7 +103,8 @@ public final class FieldManager {
 
     private void record(
             ManagedFields managedFields, ObjectNode live, ObjectNode object, String name) {
-        FieldOwner self = FieldOwner.updater(name, writer.apiVersion(), writer.subresource());
+        FieldManagerIdentity self =
+                FieldManagerIdentity.updater(name, writer.apiVersion(), writer.subresource());
         FieldComparison own = compare(live, object, writer.apiVersion());
         reconcileWithSchema(managedFields);
         removeChangedFields(managedFields, live, object, null, true);
@@ -169,10 +170,10 @@ public final class FieldManager {
             ManagedFields managedFields,
             ObjectNode old,
             ObjectNode object,
-            @Nullable FieldOwner applier,
+            @Nullable FieldManagerIdentity applier,
             boolean force) {
         Map<String, FieldComparison> comparisons = new HashMap<>();
-        Map<FieldOwner, FieldSet> conflicts = new HashMap<>();
+        Map<FieldManagerIdentity, FieldSet> conflicts = new HashMap<>();
         for (var owner : managedFields.all().entrySet()) {
             String version = owner.getValue().apiVersion();
             if (owner.getKey().equals(applier)) {
@@ -242,7 +243,8 @@ public final class FieldManager {
             record(managedFields, empty(live), plain, BEFORE_FIRST_APPLY);
         }
         reconcileWithSchema(managedFields);
-        FieldOwner self = FieldOwner.applier(writer.manager(), writer.subresource());
+        FieldManagerIdentity self =
+                FieldManagerIdentity.applier(writer.manager(), writer.subresource());
         VersionedFieldSet last = managedFields.get(self);
         TypedObject retained = versioned(config, writer.apiVersion());
         ApplyConfigurationValidator.validate(config, retained.schema());

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.apply;
 
-import dev.kaptan.api.model.apply.FieldOwner.Operation;
+import dev.kaptan.api.model.apply.FieldManagerIdentity.Operation;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -21,15 +21,15 @@ final class ManagedFields {
 
     private static final String OLD_UPDATES_MANAGER = "ancient-changes";
 
-    private static final Comparator<Map.Entry<FieldOwner, VersionedFieldSet>> ORDER =
-            Comparator.<Map.Entry<FieldOwner, VersionedFieldSet>, String>comparing(
+    private static final Comparator<Map.Entry<FieldManagerIdentity, VersionedFieldSet>> ORDER =
+            Comparator.<Map.Entry<FieldManagerIdentity, VersionedFieldSet>, String>comparing(
                             entry -> entry.getKey().operation().text())
                     .thenComparing(entry -> entry.getValue().time())
                     .thenComparing(entry -> entry.getKey().name())
                     .thenComparing(entry -> entry.getValue().apiVersion())
                     .thenComparing(entry -> entry.getKey().subresource());
 
-    private final Map<FieldOwner, VersionedFieldSet> owners = new HashMap<>();
+    private final Map<FieldManagerIdentity, VersionedFieldSet> owners = new HashMap<>();
 
     /** Parses an object's managed fields. The result is empty if the list is malformed. */
     static ManagedFields of(@Nullable JsonNode object) {
@@ -59,8 +59,8 @@ final class ManagedFields {
         try {
             owners.put(
                     applies
-                            ? FieldOwner.applier(name, subresource)
-                            : FieldOwner.updater(name, version, subresource),
+                            ? FieldManagerIdentity.applier(name, subresource)
+                            : FieldManagerIdentity.updater(name, version, subresource),
                     new VersionedFieldSet(
                             FieldSet.fromJson(entry.path("fieldsV1")),
                             version,
@@ -84,7 +84,8 @@ final class ManagedFields {
                 .forEach(entry -> write(list.addObject(), entry.getKey(), entry.getValue()));
     }
 
-    private static void write(ObjectNode entry, FieldOwner fieldOwner, VersionedFieldSet owned) {
+    private static void write(
+            ObjectNode entry, FieldManagerIdentity fieldOwner, VersionedFieldSet owned) {
         entry.put("manager", fieldOwner.name())
                 .put("operation", fieldOwner.operation().text())
                 .put("apiVersion", owned.apiVersion());
@@ -101,16 +102,16 @@ final class ManagedFields {
         return owners.isEmpty();
     }
 
-    Map<FieldOwner, VersionedFieldSet> all() {
+    Map<FieldManagerIdentity, VersionedFieldSet> all() {
         return Map.copyOf(owners);
     }
 
-    @Nullable VersionedFieldSet get(FieldOwner fieldOwner) {
+    @Nullable VersionedFieldSet get(FieldManagerIdentity fieldOwner) {
         return owners.get(fieldOwner);
     }
 
     /** Sets a manager's fields, or removes the manager if it has none. */
-    void put(FieldOwner fieldOwner, VersionedFieldSet owned) {
+    void put(FieldManagerIdentity fieldOwner, VersionedFieldSet owned) {
         if (owned.fields().isEmpty()) {
             owners.remove(fieldOwner);
         } else {
@@ -118,7 +119,7 @@ final class ManagedFields {
         }
     }
 
-    void remove(FieldOwner fieldOwner) {
+    void remove(FieldManagerIdentity fieldOwner) {
         owners.remove(fieldOwner);
     }
 
@@ -132,10 +133,10 @@ final class ManagedFields {
                         .sorted(ORDER)
                         .toList();
         int left = updaters.size();
-        Map<String, FieldOwner> first = new HashMap<>();
+        Map<String, FieldManagerIdentity> first = new HashMap<>();
         for (int i = 0; i < updaters.size() && left > MAX_UPDATERS; i++) {
-            FieldOwner fieldOwner = updaters.get(i).getKey();
-            FieldOwner before = first.putIfAbsent(fieldOwner.apiVersion(), fieldOwner);
+            FieldManagerIdentity fieldOwner = updaters.get(i).getKey();
+            FieldManagerIdentity before = first.putIfAbsent(fieldOwner.apiVersion(), fieldOwner);
             if (before != null) {
                 merge(before, fieldOwner);
                 left--;
@@ -143,12 +144,13 @@ final class ManagedFields {
         }
     }
 
-    private void merge(FieldOwner before, FieldOwner fieldOwner) {
-        var together = FieldOwner.updater(OLD_UPDATES_MANAGER, fieldOwner.apiVersion(), "");
+    private void merge(FieldManagerIdentity before, FieldManagerIdentity fieldOwner) {
+        var together =
+                FieldManagerIdentity.updater(OLD_UPDATES_MANAGER, fieldOwner.apiVersion(), "");
         VersionedFieldSet old = owners.remove(owners.containsKey(together) ? together : before);
-        VersionedFieldSet young = owners.remove(fieldOwner);
-        if (old != null && young != null) {
-            put(together, young.with(old.fields().union(young.fields())));
+        VersionedFieldSet updated = owners.remove(fieldOwner);
+        if (old != null && updated != null) {
+            put(together, updated.with(old.fields().union(updated.fields())));
         }
     }
 }

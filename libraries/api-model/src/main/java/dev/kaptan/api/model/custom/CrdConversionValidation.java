@@ -28,7 +28,7 @@ final class CrdConversionValidation {
             return;
         }
         JsonNode strategy = conversion.path("strategy");
-        CrdScopeValidation.requireOneOf(
+        CrdGroupAndScopeValidation.requireOneOf(
                 strategy, List.of("None", "Webhook"), PATH + "strategy", fieldErrors);
         JsonNode webhook = conversion.path("webhook");
         if (strategy.asString("").equals("Webhook")) {

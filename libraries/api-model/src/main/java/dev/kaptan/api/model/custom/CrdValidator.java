@@ -98,7 +98,7 @@ public final class CrdValidator {
         var fieldErrors = new FieldErrors();
         var spec = new CrdSpec(crd.path("spec"));
         validateName(crd, fieldErrors);
-        CrdScopeValidation.validate(spec, fieldErrors);
+        CrdGroupAndScopeValidation.validate(spec, fieldErrors);
         CrdVersionValidation.validate(spec, fieldErrors);
         schemas.validate(spec, old == null ? null : new CrdSpec(old.path("spec")), fieldErrors);
         CrdNamesValidation.validateRequired(spec.json().path("names"), fieldErrors);

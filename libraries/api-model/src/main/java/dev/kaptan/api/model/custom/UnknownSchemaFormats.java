@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom;
 
-import dev.kaptan.api.model.custom.value.OpenApiFormats;
+import dev.kaptan.api.model.custom.value.OpenApiValueFormats;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,7 +29,7 @@ final class UnknownSchemaFormats {
     private void collect(JsonNode schema) {
         String format = schema.path("format").asString("");
         if (!format.isEmpty()
-                && !OpenApiFormats.isKnown(schema.path("type").asString(""), format)) {
+                && !OpenApiValueFormats.isKnown(schema.path("type").asString(""), format)) {
             found.add(format);
         }
         SubSchemas.of(schema).forEach(this::collect);

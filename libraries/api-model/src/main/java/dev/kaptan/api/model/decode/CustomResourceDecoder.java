@@ -2,8 +2,8 @@ package dev.kaptan.api.model.decode;
 
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.GoValueNormalizer;
-import dev.kaptan.api.model.schema.Canonicalizer;
 import dev.kaptan.api.model.schema.FieldTypeChecker;
+import dev.kaptan.api.model.schema.FieldValueCanonicalizer;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.schema.UnknownFieldPruner;
 
@@ -39,7 +39,7 @@ final class CustomResourceDecoder {
             FieldTypeChecker.check(typed, metadata);
             UnknownFieldPruner.removeFrom(typed, metadata)
                     .forEach(path -> unknown.add("metadata." + path));
-            Canonicalizer.apply(typed, metadata);
+            FieldValueCanonicalizer.apply(typed, metadata);
         }
         unknown.addAll(rules.prune(tree));
         unknown.sort(null);

@@ -7,8 +7,8 @@ import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.protobuf.ProtobufDecoder;
-import dev.kaptan.api.model.schema.Canonicalizer;
 import dev.kaptan.api.model.schema.FieldTypeChecker;
+import dev.kaptan.api.model.schema.FieldValueCanonicalizer;
 import dev.kaptan.api.model.schema.TypeMismatchException;
 import dev.kaptan.api.model.schema.UnknownFieldPruner;
 import dev.kaptan.api.model.status.ApiException;
@@ -210,7 +210,7 @@ public final class ObjectDecoder {
         }
         FieldTypeChecker.check(tree, kind.schema());
         List<String> unknown = UnknownFieldPruner.removeFrom(tree, kind.schema());
-        Canonicalizer.apply(tree, kind.schema());
+        FieldValueCanonicalizer.apply(tree, kind.schema());
         return unknown;
     }
 

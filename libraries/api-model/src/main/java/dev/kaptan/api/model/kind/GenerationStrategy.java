@@ -10,11 +10,11 @@ public class GenerationStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        StrategySteps.initGeneration(object);
+        KindStrategySupport.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.bumpGenerationIfChanged(object, old);
+        KindStrategySupport.bumpGenerationIfChanged(object, old);
     }
 }

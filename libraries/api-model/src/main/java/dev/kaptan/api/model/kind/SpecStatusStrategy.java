@@ -11,12 +11,12 @@ public class SpecStatusStrategy extends StatusStrategy {
     @Override
     public void prepareForCreate(ObjectNode object) {
         super.prepareForCreate(object);
-        StrategySteps.initGeneration(object);
+        KindStrategySupport.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForUpdate(object, old);
-        StrategySteps.bumpGenerationIfChanged(object, old);
+        KindStrategySupport.bumpGenerationIfChanged(object, old);
     }
 }

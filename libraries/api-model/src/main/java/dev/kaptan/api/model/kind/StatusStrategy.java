@@ -10,18 +10,18 @@ public class StatusStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        StrategySteps.resetStatus(object);
+        KindStrategySupport.resetStatus(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.restoreField(object, old, "status");
+        KindStrategySupport.restoreField(object, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.restoreField(object, old, "spec");
-        StrategySteps.restoreMetadataField(object, old, "labels");
-        StrategySteps.restoreMetadataField(object, old, "generation");
+        KindStrategySupport.restoreField(object, old, "spec");
+        KindStrategySupport.restoreMetadataField(object, old, "labels");
+        KindStrategySupport.restoreMetadataField(object, old, "generation");
     }
 }

@@ -66,8 +66,8 @@ final class JsonToProtobufMapping {
         return bytes(out -> write(out, object));
     }
 
-    static FieldEncoder message(JsonToProtobufMapping shape) {
-        return (out, field, value) -> wrap(out, field, inner -> shape.write(inner, value));
+    static FieldEncoder message(JsonToProtobufMapping mapping) {
+        return (out, field, value) -> wrap(out, field, inner -> mapping.write(inner, value));
     }
 
     /** Encodes each element of an array, or a single value. */

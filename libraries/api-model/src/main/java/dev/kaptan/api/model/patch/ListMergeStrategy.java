@@ -83,7 +83,7 @@ sealed interface ListMergeStrategy {
 
     /** Merges a set of primitives: adds new values and removes those listed for deletion. */
     record MergeAsSet() implements ListMergeStrategy {
-        private static final MergedListOrder ORDER = new MergedListOrder(element -> element);
+        private static final MergedListSorter ORDER = new MergedListSorter(element -> element);
 
         @Override
         public ArrayNode apply(
@@ -119,7 +119,7 @@ sealed interface ListMergeStrategy {
                 merged.clear();
             }
             merge(merged, plain);
-            var order = new MergedListOrder(element -> element.path(key));
+            var order = new MergedListSorter(element -> element.path(key));
             List<JsonNode> old = keys(before.valueStream().toList());
             List<JsonNode> sorted =
                     replaced ? merged : order.sort(List.copyOf(merged), keys(plain), old);
@@ -166,7 +166,7 @@ sealed interface ListMergeStrategy {
 
         /** Merges each change into the first element with the same key, or appends it. */
         private void merge(List<JsonNode> merged, List<JsonNode> changes) {
-            Map<JsonNode, Integer> places = MergedListOrder.positions(keys(merged));
+            Map<JsonNode, Integer> places = MergedListSorter.positions(keys(merged));
             for (JsonNode change : changes) {
                 int place = places.getOrDefault(keyOf(change), merged.size());
                 if (place == merged.size()) {

@@ -88,7 +88,7 @@ public final class FieldTypeChecker {
         }
         require(value.isString(), value, schema, fieldLocation);
         switch (schema.format()) {
-            case "date-time" -> GoTime.check(value.asString(), schema.definition());
+            case "date-time" -> GoTimestampValidator.check(value.asString(), schema.definition());
             case "byte" -> GoBase64.check(value.asString());
             default -> {}
         }
@@ -96,7 +96,7 @@ public final class FieldTypeChecker {
 
     private static void checkQuantity(JsonNode value) {
         try {
-            Quantity.parse(Canonicalizer.quantityText(value));
+            Quantity.parse(FieldValueCanonicalizer.quantityText(value));
         } catch (IllegalArgumentException e) {
             throw new TypeMismatchException(String.valueOf(e.getMessage()));
         }

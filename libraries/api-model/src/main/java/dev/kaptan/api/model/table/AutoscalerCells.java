@@ -36,8 +36,8 @@ final class AutoscalerCells {
                         .byApiVersion(
                                 autoscaler.path("apiVersion").asString(""),
                                 "HorizontalPodAutoscaler");
-        StorageConversion form = kind == null ? null : kind.strategy().storageConversion();
-        return form == null ? autoscaler : form.toStored(autoscaler);
+        StorageConversion conversion = kind == null ? null : kind.strategy().storageConversion();
+        return conversion == null ? autoscaler : conversion.toStored(autoscaler);
     }
 
     private static String targets(ObjectNode autoscaler) {

@@ -39,7 +39,7 @@ final class CellFunctionRegistry {
                             VolumeCells.ALL,
                             AutoscalerCells.ALL,
                             NetworkCells.ALL,
-                            PolicyCells.ALL,
+                            PolicyAndMiscCells.ALL,
                             ServiceCells.ALL,
                             NodeCells.ALL,
                             ComponentStatusCells.ALL,

@@ -62,7 +62,7 @@ class BuiltInApplyTest {
     private static ObjectNode write(Kind kind, @Nullable ObjectNode live, JsonNode request) {
         var manager =
                 new FieldManager(
-                        ApplyVersionConverter.only(kind.apiVersion(), kind.schema()),
+                        new SingleVersionConverter(kind.apiVersion(), kind.schema()),
                         new WriteInfo(
                                 request.path("manager").asString(),
                                 "",

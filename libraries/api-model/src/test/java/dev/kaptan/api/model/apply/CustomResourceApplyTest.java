@@ -106,7 +106,7 @@ class CustomResourceApplyTest {
         String name = request.path("fieldManager").asString("");
         String part = request.path("options").path("sub").asString("");
         var writer = new WriteInfo(name.isEmpty() ? "probe" : name, part, API_VERSION, TIME);
-        var manager = new FieldManager(ApplyVersionConverter.only(API_VERSION, schema), writer);
+        var manager = new FieldManager(new SingleVersionConverter(API_VERSION, schema), writer);
         ObjectNode body = body(request);
         if (request.path("kind").asString().equals("apply")) {
             boolean force = request.path("options").path("force").asString("").equals("true");

@@ -49,7 +49,7 @@ class FieldSetSchemaReconcilerTest {
 
     private static FieldManager manager(Schema schema, String name) {
         return new FieldManager(
-                ApplyVersionConverter.only("t/v1", schema),
+                new SingleVersionConverter("t/v1", schema),
                 new WriteInfo(name, "", "t/v1", "2026-01-01T00:00:00Z"));
     }
 

@@ -39,7 +39,7 @@ class LastAppliedAnnotationTest {
     private static FieldManager manager(String name, String subresource) {
         Kind kind = SampleObjects.kind("apps/v1", "Deployment");
         var writer = new WriteInfo(name, subresource, "apps/v1", "2026-01-01T00:00:00Z");
-        return new FieldManager(ApplyVersionConverter.only("apps/v1", kind.schema()), writer);
+        return new FieldManager(new SingleVersionConverter("apps/v1", kind.schema()), writer);
     }
 
     private static ObjectNode deployment(String label, int replicas, String image) {

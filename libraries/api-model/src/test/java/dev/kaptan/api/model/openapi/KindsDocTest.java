@@ -38,7 +38,7 @@ class KindsDocTest {
     private final ApiSurface own =
             ApiSurface.of(
                     FragmentJoiner.tree(
-                            new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0").v2()));
+                            new OpenApiDocumentBuilder(BuiltInKinds.kinds(), "v1.36.0").v2()));
     private final ApiSurface upstream = upstream();
     private final UnsupportedApiList apiList = leftOut();
 

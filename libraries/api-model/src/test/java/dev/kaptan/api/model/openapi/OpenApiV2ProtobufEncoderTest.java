@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 class OpenApiV2ProtobufEncoderTest {
 
-    private static final OpenApiDocuments DOCUMENTS =
-            new OpenApiDocuments(BuiltInKinds.kinds(), "v1.36.0");
+    private static final OpenApiDocumentBuilder DOCUMENTS =
+            new OpenApiDocumentBuilder(BuiltInKinds.kinds(), "v1.36.0");
 
     private final UnknownFieldSet document =
             parse(ByteString.copyFrom(FragmentJoiner.bytes(DOCUMENTS.v2Protobuf())));

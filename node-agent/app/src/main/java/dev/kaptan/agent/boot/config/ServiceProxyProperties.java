@@ -21,10 +21,10 @@ import java.util.Set;
  * @param nodes the nodes on this host; defaults to the agent's own
  * @param kubeconfig credentials that may read more than the agent, including the Pods of other
  *     nodes; without them the host enforces no NetworkPolicies
- * @param otherMachines whether the cluster has nodes on other hosts, whose Pods need routes;
- *     requires a {@code kubeconfig} that may read Nodes
+ * @param multiHost whether the cluster has nodes on other hosts, whose Pods need routes; requires a
+ *     {@code kubeconfig} that may read Nodes
  * @param allowExternalTraffic whether new connections from interfaces other than the Pod bridge
- *     reach Pods, Services, node ports and host ports; implied by {@code otherMachines}
+ *     reach Pods, Services, node ports and host ports; implied by {@code multiHost}
  * @param inContainer whether the agent runs in a container on the host network; it then configures
  *     the host through the engine and reverts the changes on exit
  * @param readsSecrets whether the {@code kubeconfig} user may read Secrets; otherwise Ingresses are
@@ -39,7 +39,7 @@ public record ServiceProxyProperties(
         @DefaultValue("10.96.0.10") String dnsAddress,
         @DefaultValue Set<String> nodes,
         @Nullable Path kubeconfig,
-        @DefaultValue("false") boolean otherMachines,
+        @DefaultValue("false") boolean multiHost,
         @DefaultValue("false") boolean allowExternalTraffic,
         @DefaultValue("false") boolean inContainer,
         @DefaultValue("true") boolean readsSecrets) {

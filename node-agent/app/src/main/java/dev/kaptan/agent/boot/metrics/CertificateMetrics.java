@@ -68,9 +68,10 @@ public final class CertificateMetrics implements MeterBinder {
         registerTtlGauge(registry, "server", expiry(read(serving)));
     }
 
-    private void registerTtlGauge(MeterRegistry registry, String whose, @Nullable Instant end) {
+    private void registerTtlGauge(
+            MeterRegistry registry, String certificateKind, @Nullable Instant end) {
         Gauge.builder(
-                        "kubelet.certificate.manager." + whose + ".ttl.seconds",
+                        "kubelet.certificate.manager." + certificateKind + ".ttl.seconds",
                         () ->
                                 end == null
                                         ? Double.POSITIVE_INFINITY

@@ -2,8 +2,8 @@ package dev.kaptan.agent.boot.network;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
-import dev.kaptan.client.connect.ApiConnection;
 import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -30,7 +30,8 @@ final class ClusterWideInformers implements AutoCloseable {
     synchronized SharedInformers informers() {
         var known = informers;
         if (known == null) {
-            var opened = ApiConnection.open(new Credentials.Kubeconfig(kubeconfig), "network");
+            var opened =
+                    KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "network");
             known = new SharedInformers(opened, skips);
             known.start();
             client = opened;

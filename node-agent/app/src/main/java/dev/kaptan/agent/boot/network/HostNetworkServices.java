@@ -2,29 +2,29 @@ package dev.kaptan.agent.boot.network;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.config.ServiceProxyProperties;
-import dev.kaptan.agent.host.EngineHostAccess;
-import dev.kaptan.agent.host.HostRulesCleaner;
+import dev.kaptan.agent.host.HelperContainerHostAccess;
+import dev.kaptan.agent.host.HostNetworkRulesCleaner;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.network.dns.NodeDns;
-import dev.kaptan.network.event.WarningEvents;
+import dev.kaptan.network.dns.NodeDnsServer;
+import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.gateway.GatewayProxy;
 import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressProxy;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
 import dev.kaptan.network.proxy.NetlinkConntrack;
+import dev.kaptan.network.proxy.NftRuleSource;
+import dev.kaptan.network.proxy.NftTableProbe;
 import dev.kaptan.network.proxy.PodHostPort;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ProxySettings.HostDns;
-import dev.kaptan.network.proxy.RuleSource;
 import dev.kaptan.network.proxy.ScriptConntrack;
 import dev.kaptan.network.proxy.ServiceProxy;
-import dev.kaptan.network.proxy.TableProbe;
 import dev.kaptan.network.route.PodRouteController;
 import dev.kaptan.runtime.ContainerRuntime;
 
@@ -81,7 +81,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             EventRecorder events,
             InstantSource clock)
             throws IOException {
-        var dns = NodeDns.start(informers, agent.clusterDomain(), Path.of("/etc/resolv.conf"));
+        var dns =
+                NodeDnsServer.start(informers, agent.clusterDomain(), Path.of("/etc/resolv.conf"));
         var nodes = properties.nodes().isEmpty() ? Set.of(agent.nodeName()) : properties.nodes();
         var settings =
                 new ProxySettings(
@@ -91,17 +92,17 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         properties.loadBalancerCidr(),
                         nodes,
                         new HostDns(properties.dnsAddress(), dns.port()),
-                        properties.allowExternalTraffic() || properties.otherMachines());
+                        properties.allowExternalTraffic() || properties.multiHost());
         dns.listenAt(settings.bridgeAddress());
         var engine =
-                HostRulesCleaner.isRoot() && !properties.inContainer()
+                HostNetworkRulesCleaner.isRoot() && !properties.inContainer()
                         ? null
-                        : new EngineHostAccess(
+                        : new HelperContainerHostAccess(
                                 runtime,
                                 properties.table(),
                                 agent.dataDir().resolve("host"),
                                 agent.toolsDir());
-        var host = engine == null ? HostRulesCleaner.localHost(agent.toolsDir()) : engine;
+        var host = engine == null ? HostNetworkRulesCleaner.localHost(agent.toolsDir()) : engine;
         var node =
                 informers.of(WatchedResource.of(Node.class, "metadata.name=" + agent.nodeName()));
         var kubeconfig = properties.kubeconfig();
@@ -123,12 +124,12 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                         settings,
                         informers,
                         controllers,
-                        policies == null ? RuleSource.NONE : policies,
+                        policies == null ? NftRuleSource.NONE : policies,
                         () -> zone(node),
-                        new WarningEvents(events::warning, clock));
+                        new WarningEventReporter(events::warning, clock));
         proxy.start();
         var routes =
-                view == null || !properties.otherMachines()
+                view == null || !properties.multiHost()
                         ? null
                         : new PodRouteController(
                                 host,
@@ -141,7 +142,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
         if (routes != null) {
             routes.start();
         }
-        var probe = TableProbe.open(properties.table());
+        var probe = NftTableProbe.open(properties.table());
         probe.start(
                 proxy::hasWritten,
                 () -> {
@@ -196,14 +197,16 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
 
     /** Removes the packet rules and routes. Only logs failures, so that shutdown continues. */
     private static void removeRules(
-            EngineHostAccess host, ServiceProxyProperties properties, AgentProperties agent)
+            HelperContainerHostAccess host,
+            ServiceProxyProperties properties,
+            AgentProperties agent)
             throws InterruptedException {
         var networks =
                 Stream.of(properties.serviceCidr(), properties.loadBalancerCidr())
                         .filter(Objects::nonNull)
                         .toList();
         try {
-            HostRulesCleaner.remove(
+            HostNetworkRulesCleaner.remove(
                     host, properties.table(), agent.clusterCidr().toString(), networks);
         } catch (IOException e) {
             LOG.warn("Service rules may remain on this host: {}", e.getMessage());

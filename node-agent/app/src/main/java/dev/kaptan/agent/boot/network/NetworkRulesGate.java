@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.network.policy.NetworkPolicyRuleSource;
 import dev.kaptan.network.proxy.ServiceProxy;
-import dev.kaptan.runtime.embedded.NetworkTools;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -22,7 +22,7 @@ import java.util.Objects;
  *
  * @param policies null if this host does not enforce NetworkPolicies
  * @param cache the NetworkPolicy informer; null in the same case
- * @param tools the directory of the {@link NetworkTools}, or null
+ * @param tools the directory of the {@link NetworkToolsFetcher}, or null
  */
 record NetworkRulesGate(
         ServiceProxy proxy,
@@ -42,7 +42,7 @@ record NetworkRulesGate(
         if (reason == null) {
             return NetworkRulesCondition.PENDING;
         }
-        var fetch = tools == null ? null : new NetworkTools(tools).failure();
+        var fetch = tools == null ? null : new NetworkToolsFetcher(tools).failure();
         return fetch == null ? reason : reason + "; " + fetch;
     }
 

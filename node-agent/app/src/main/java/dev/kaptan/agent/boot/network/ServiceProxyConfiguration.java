@@ -31,7 +31,7 @@ public class ServiceProxyConfiguration {
             AgentProperties agent,
             EventRecorder events,
             InstantSource clock,
-            ObjectProvider<SharedHost> host)
+            ObjectProvider<SharedHostNetwork> host)
             throws IOException {
         var services =
                 HostNetworkServices.start(

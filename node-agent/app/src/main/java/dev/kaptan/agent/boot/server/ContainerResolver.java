@@ -39,7 +39,7 @@ final class ContainerResolver {
         var pod = pod(namespace, name);
         var latest = view.of(pod.getMetadata().getUid()).latest(container);
         if (latest == null || !ObservedPod.isRunning(latest)) {
-            throw NoSuchTargetException.notFound(
+            throw PodOrContainerLookupException.notFound(
                     "container not found (\"%s\")".formatted(container));
         }
         return new ResolvedContainer(spec(pod, container), latest);
@@ -49,7 +49,7 @@ final class ContainerResolver {
     String sandbox(String namespace, String name) {
         var sandbox = view.of(pod(namespace, name).getMetadata().getUid()).latestSandbox();
         if (sandbox == null || !sandbox.running()) {
-            throw NoSuchTargetException.notFound(
+            throw PodOrContainerLookupException.notFound(
                     "failed to find sandboxes for pod %s/%s".formatted(namespace, name));
         }
         return sandbox.id();
@@ -67,7 +67,7 @@ final class ContainerResolver {
             return new ResolvedContainer(spec, previousInstance(pod, container, runs));
         }
         if (runs.isEmpty()) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "container \"%s\" in pod \"%s\" is waiting to start: %s"
                             .formatted(container, name, waitingReason(pod, container)));
         }
@@ -85,7 +85,7 @@ final class ContainerResolver {
                 .filter(run -> id.endsWith("://" + run.id()))
                 .findFirst()
                 .orElseThrow(() ->
-                        NoSuchTargetException.badRequest(
+                        PodOrContainerLookupException.badRequest(
                                 "previous terminated container \"%s\" in pod \"%s\" not found"
                                         .formatted(container, pod.getMetadata().getName())));
     }
@@ -94,7 +94,7 @@ final class ContainerResolver {
         awaitInitialSync();
         var pod = pods.pod(namespace, name);
         if (pod == null) {
-            throw NoSuchTargetException.notFound(
+            throw PodOrContainerLookupException.notFound(
                     "pod does not exist: %s/%s".formatted(namespace, name));
         }
         return pod;
@@ -105,19 +105,19 @@ final class ContainerResolver {
         try {
             if (!pods.awaitSync(timeout)
                     || !view.awaitFirstRelist(Duration.ofNanos(end - System.nanoTime()))) {
-                throw NoSuchTargetException.unavailable(
+                throw PodOrContainerLookupException.unavailable(
                         "the node agent has just started and does not know its containers yet");
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw NoSuchTargetException.unavailable("the node agent is stopping");
+            throw PodOrContainerLookupException.unavailable("the node agent is stopping");
         }
     }
 
     private static PodContainer spec(Pod pod, String container) {
         var spec = PodContainer.named(pod, container);
         if (spec == null) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "container %s is not valid for pod %s"
                             .formatted(container, pod.getMetadata().getName()));
         }

@@ -185,7 +185,8 @@ public class KubeletApiConfiguration {
     }
 
     @Bean
-    VolumeEndpoint volumeEndpoint(AgentProperties properties, EvictionProperties capacity) {
+    VolumeProvisioningEndpoint volumeEndpoint(
+            AgentProperties properties, EvictionProperties capacity) {
         var data = properties.dataDir();
         var threads =
                 new ThreadPoolExecutor(
@@ -201,7 +202,7 @@ public class KubeletApiConfiguration {
                                 .factory());
         threads.allowCoreThreadTimeOut(true);
         var pressure = capacity.pressure();
-        return new VolumeEndpoint(
+        return new VolumeProvisioningEndpoint(
                 new VolumeDirectoryStore(data),
                 VolumeDirectoryStore.ofSnapshots(data),
                 new VolumeCopier(threads, () -> pressure.isLowOnDisk(data), TIMEOUT));

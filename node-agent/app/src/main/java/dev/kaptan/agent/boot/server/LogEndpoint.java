@@ -76,13 +76,13 @@ final class LogEndpoint {
         try {
             return time == null ? null : Instant.parse(time);
         } catch (DateTimeParseException e) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "sinceTime '%s' is not an RFC 3339 time".formatted(time));
         }
     }
 
     @ExceptionHandler
-    ResponseEntity<String> handleNoSuchTarget(NoSuchTargetException e) {
+    ResponseEntity<String> handleNoSuchTarget(PodOrContainerLookupException e) {
         return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

@@ -37,7 +37,7 @@ final class PortForwardInterceptor implements HandshakeInterceptor {
         try {
             attributes.put(PortForwardRequest.ATTRIBUTE, read(request));
             return true;
-        } catch (NoSuchTargetException e) {
+        } catch (PodOrContainerLookupException e) {
             response.setStatusCode(e.status());
             response.getBody().write(String.valueOf(e.getMessage()).getBytes(UTF_8));
             return false;
@@ -52,7 +52,7 @@ final class PortForwardInterceptor implements HandshakeInterceptor {
                 request.getHeaders()
                         .getOrDefault(WebSocketHttpHeaders.SEC_WEBSOCKET_PROTOCOL, List.of());
         if (ports.isEmpty() && !String.join(",", protocols).contains(SpdyPortForwarder.TUNNELLED)) {
-            throw NoSuchTargetException.badRequest("query parameter \"port\" is required");
+            throw PodOrContainerLookupException.badRequest("query parameter \"port\" is required");
         }
         return new PortForwardRequest(targets.sandbox(path.get(1), path.get(2)), ports);
     }

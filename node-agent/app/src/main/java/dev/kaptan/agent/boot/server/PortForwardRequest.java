@@ -37,9 +37,9 @@ record PortForwardRequest(String sandboxId, List<Integer> ports) {
                 return port;
             }
         } catch (NumberFormatException e) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "unable to parse \"%s\" as a port".formatted(text));
         }
-        throw NoSuchTargetException.badRequest("port \"%s\" must be > 0".formatted(text));
+        throw PodOrContainerLookupException.badRequest("port \"%s\" must be > 0".formatted(text));
     }
 }

@@ -2,7 +2,7 @@ package dev.kaptan.agent.boot.server;
 
 import dev.kaptan.agent.portforward.SpdyPortForwarder;
 import dev.kaptan.agent.remotecommand.SpdyExecHandler;
-import dev.kaptan.agent.remotecommand.SpdyProtocol;
+import dev.kaptan.agent.remotecommand.SpdyExecProtocol;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.proxy.TunnelConnection;
 
@@ -55,14 +55,14 @@ final class SpdyEndpoint {
         var uri = new ServletServerHttpRequest(request).getURI();
         var requested = ExecRequest.of(UriComponentsBuilder.fromUri(uri).build());
         if (!requested.stdin() && !requested.stdout() && !requested.stderr()) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "you must specify at least 1 of stdin, stdout, stderr");
         }
-        var name = negotiateProtocol(request, response, SpdyProtocol.names());
+        var name = negotiateProtocol(request, response, SpdyExecProtocol.names());
         if (name == null) {
             return;
         }
-        var protocol = SpdyProtocol.of(name);
+        var protocol = SpdyExecProtocol.of(name);
         var sessionOpener = new StreamSessionOpener(targets, runtime);
         upgrade(
                 request,
@@ -108,7 +108,7 @@ final class SpdyEndpoint {
                         .filter(protocol -> !protocol.isEmpty())
                         .toList();
         if (offered.isEmpty()) {
-            throw NoSuchTargetException.badRequest(
+            throw PodOrContainerLookupException.badRequest(
                     "unable to upgrade: " + PROTOCOLS + " header is required");
         }
         var common = offered.stream().filter(served::contains).findFirst();
@@ -131,19 +131,19 @@ final class SpdyEndpoint {
     private void upgrade(
             HttpServletRequest request,
             HttpServletResponse response,
-            SpdyClientConnection.StreamsFactory service)
+            SpdyServerConnection.StreamsFactory service)
             throws IOException {
         response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
         response.setHeader("Connection", "Upgrade");
         response.setHeader("Upgrade", SPDY);
         TunnelConnection.begin(
                 ServletContextRequest.getServletContextRequest(request),
-                new SpdyClientConnection(service, threads));
+                new SpdyServerConnection(service, threads));
         response.flushBuffer();
     }
 
     @ExceptionHandler
-    ResponseEntity<String> handleNoSuchTarget(NoSuchTargetException e) {
+    ResponseEntity<String> handleNoSuchTarget(PodOrContainerLookupException e) {
         return ResponseEntity.status(e.status()).body(e.getMessage());
     }
 }

@@ -20,7 +20,7 @@ record StreamSessionOpener(ContainerResolver targets, ContainerRuntime runtime) 
             return request.isAttach()
                     ? runtime.openAttach(id, request.options())
                     : runtime.openExec(id, request.command(), request.options());
-        } catch (ContainerRuntimeException | NoSuchTargetException e) {
+        } catch (ContainerRuntimeException | PodOrContainerLookupException e) {
             channels.sendFailure(String.valueOf(e.getMessage()));
             return null;
         }

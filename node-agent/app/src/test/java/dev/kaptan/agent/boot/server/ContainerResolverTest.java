@@ -70,11 +70,11 @@ class ContainerResolverTest {
         api.close();
     }
 
-    private NoSuchTargetException rejection(Duration timeout) {
+    private PodOrContainerLookupException rejection(Duration timeout) {
         try {
             new ContainerResolver(pods, view, timeout).running("default", "one", "app");
             throw new AssertionError("there is no such container");
-        } catch (NoSuchTargetException e) {
+        } catch (PodOrContainerLookupException e) {
             return e;
         }
     }
@@ -175,7 +175,7 @@ class ContainerResolverTest {
                         try {
                             var found = targets.forLogs("default", "one", "app", true);
                             return found.container().id().equals(last.id());
-                        } catch (NoSuchTargetException notYet) {
+                        } catch (PodOrContainerLookupException notYet) {
                             return false;
                         }
                     });

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.cri.network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
@@ -93,7 +93,7 @@ public final class CniBridgeNetwork implements CniNetwork {
     @Override
     public boolean isCurrent(String address) {
         Ipv4Cidr now = range.get();
-        return now != null && now.contains(Ipv4.parse(address));
+        return now != null && now.contains(Ipv4Address.parse(address));
     }
 
     private static ContainerRuntimeException networkFailure(String message) {

@@ -3,7 +3,7 @@ package dev.kaptan.runtime.docker.network;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
@@ -68,7 +68,7 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
     }
 
     @Override
-    public void release(Ipv4 address) {
+    public void release(Ipv4Address address) {
         // the engine manages the addresses
     }
 

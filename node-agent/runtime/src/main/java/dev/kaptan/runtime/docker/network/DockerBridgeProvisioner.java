@@ -5,9 +5,9 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.http.DockerErrors;
+import dev.kaptan.runtime.http.DockerErrorMessages;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,7 +88,7 @@ public final class DockerBridgeProvisioner {
                         .formatted(
                                 desired.name(),
                                 desired.clusterCidr(),
-                                DockerErrors.message(rejection)));
+                                DockerErrorMessages.message(rejection)));
     }
 
     private static void pause() {
@@ -101,7 +101,7 @@ public final class DockerBridgeProvisioner {
     }
 
     /** Returns the addresses of all containers on the network, regardless of owner. */
-    Set<Ipv4> addressesInUse(NetworkSettings.SharedNetwork network) {
+    Set<Ipv4Address> addressesInUse(NetworkSettings.SharedNetwork network) {
         Network found = find(network.name());
         if (found == null || found.getContainers() == null) {
             return Set.of();
@@ -109,7 +109,7 @@ public final class DockerBridgeProvisioner {
         return found.getContainers().values().stream()
                 .map(Network.ContainerNetworkConfig::getIpv4Address)
                 .filter(address -> address != null && !address.isEmpty())
-                .map(address -> Ipv4.parse(address.split("/", 2)[0]))
+                .map(address -> Ipv4Address.parse(address.split("/", 2)[0]))
                 .collect(Collectors.toSet());
     }
 
@@ -126,7 +126,7 @@ public final class DockerBridgeProvisioner {
         } catch (DockerException e) {
             throw failure(
                     "network %s cannot be removed: %s"
-                            .formatted(desired.name(), DockerErrors.message(e)));
+                            .formatted(desired.name(), DockerErrorMessages.message(e)));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 /** The Docker network of sandboxes without host networking. */
@@ -16,7 +16,7 @@ public interface DockerPodNetwork {
     void confirm(NetworkAssignment networkAssignment);
 
     /** Releases the address of a sandbox that was removed or never created. Idempotent. */
-    void release(Ipv4 address);
+    void release(Ipv4Address address);
 
     /** Makes the next start check the network again, after a sandbox has failed to start. */
     void invalidate();

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address null if the engine assigns one
  */
-public record NetworkAssignment(String networkName, @Nullable Ipv4 address) {}
+public record NetworkAssignment(String networkName, @Nullable Ipv4Address address) {}

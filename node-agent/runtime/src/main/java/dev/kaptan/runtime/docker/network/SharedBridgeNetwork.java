@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker.network;
 
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.address.AddressPool;
@@ -22,7 +22,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
 
     private final NetworkSettings.SharedNetwork settings;
     private final DockerBridgeProvisioner setup;
-    private final Supplier<Set<Ipv4>> taken;
+    private final Supplier<Set<Ipv4Address>> taken;
     private final AtomicReference<@Nullable Ipv4Cidr> range = new AtomicReference<>();
     private final AtomicReference<@Nullable AddressPool> pool = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
@@ -33,7 +33,7 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     public SharedBridgeNetwork(
             NetworkSettings.SharedNetwork settings,
             DockerBridgeProvisioner setup,
-            Supplier<Set<Ipv4>> taken) {
+            Supplier<Set<Ipv4Address>> taken) {
         this.settings = settings;
         this.setup = setup;
         this.taken = taken;
@@ -63,12 +63,12 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
             refresh();
             ready.set(true);
         }
-        Ipv4 address = allocate(podCidr);
+        Ipv4Address address = allocate(podCidr);
         return new NetworkAssignment(settings.name(), address);
     }
 
-    private Ipv4 allocate(Ipv4Cidr podCidr) {
-        Ipv4 address = tryAllocate(podCidr);
+    private Ipv4Address allocate(Ipv4Cidr podCidr) {
+        Ipv4Address address = tryAllocate(podCidr);
         if (address == null) {
             refresh();
             address = tryAllocate(podCidr);
@@ -79,10 +79,10 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
         return address;
     }
 
-    private @Nullable Ipv4 tryAllocate(Ipv4Cidr podCidr) {
+    private @Nullable Ipv4Address tryAllocate(Ipv4Cidr podCidr) {
         while (true) {
             AddressPool now = loaded(podCidr);
-            Ipv4 address = now.next();
+            Ipv4Address address = now.next();
             if (address == null || pool.compareAndSet(now, now.reserved(address))) {
                 return address;
             }
@@ -103,8 +103,8 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     /**
      * Returns the addresses of this node's sandboxes and of all other containers on the network.
      */
-    private Set<Ipv4> listed() {
-        Set<Ipv4> all = new HashSet<>(setup.addressesInUse(settings));
+    private Set<Ipv4Address> listed() {
+        Set<Ipv4Address> all = new HashSet<>(setup.addressesInUse(settings));
         all.addAll(taken.get());
         return all;
     }
@@ -112,21 +112,21 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private void refresh() {
         AddressPool before = pool.get();
         if (before != null) {
-            Set<Ipv4> listed = listed();
+            Set<Ipv4Address> listed = listed();
             update(now -> now.refreshed(listed, before.sequence()));
         }
     }
 
     @Override
     public void confirm(NetworkAssignment networkAssignment) {
-        Ipv4 address = networkAssignment.address();
+        Ipv4Address address = networkAssignment.address();
         if (address != null) {
             update(now -> now.confirmed(address));
         }
     }
 
     @Override
-    public void release(Ipv4 address) {
+    public void release(Ipv4Address address) {
         update(now -> now.released(address));
     }
 

@@ -10,15 +10,15 @@ import dev.kaptan.api.engine.authorization.Authorizer;
  */
 public final class CertificateApproval implements AdmissionPlugin {
 
-    private final SignerPermissions permissions;
+    private final SignerPermissionChecker permissions;
 
     public CertificateApproval(Authorizer authorizer) {
-        this.permissions = new SignerPermissions(authorizer);
+        this.permissions = new SignerPermissionChecker(authorizer);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (SignerPermissions.isUpdateOf(request, "approval")) {
+        if (SignerPermissionChecker.isUpdateOf(request, "approval")) {
             permissions.require(request, "approve");
         }
     }

@@ -16,15 +16,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class CertificateSigning implements AdmissionPlugin {
 
-    private final SignerPermissions permissions;
+    private final SignerPermissionChecker permissions;
 
     public CertificateSigning(Authorizer authorizer) {
-        this.permissions = new SignerPermissions(authorizer);
+        this.permissions = new SignerPermissionChecker(authorizer);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        if (SignerPermissions.isUpdateOf(request, "status")
+        if (SignerPermissionChecker.isUpdateOf(request, "status")
                 && (changes(request, "certificate") || changes(request, "conditions"))) {
             permissions.require(request, "sign");
         }

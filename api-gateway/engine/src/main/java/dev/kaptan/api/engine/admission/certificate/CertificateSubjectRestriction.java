@@ -18,7 +18,7 @@ public final class CertificateSubjectRestriction implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         if (request.operation() != Operation.CREATE
-                || !request.isFor(SignerPermissions.GROUP, "certificatesigningrequests")
+                || !request.isFor(SignerPermissionChecker.GROUP, "certificatesigningrequests")
                 || !Json.text(request.requireObject(), "spec", "signerName").equals(SIGNER)) {
             return;
         }

@@ -10,7 +10,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.cel.schema.JsonValues;
+import dev.kaptan.cel.schema.JsonToCelConverter;
 import dev.kaptan.cel.value.CelNull;
 
 import org.jspecify.annotations.Nullable;
@@ -141,6 +141,6 @@ public final class AdmissionMatchContext {
     }
 
     private static Object value(@Nullable ObjectNode json) {
-        return json == null ? CelNull.NULL : JsonValues.of(json);
+        return json == null ? CelNull.NULL : JsonToCelConverter.of(json);
     }
 }

@@ -28,11 +28,11 @@ final class NonRootChecks {
         if (isExemptByUserNamespace(pod, minor)) {
             return null;
         }
-        String culprits =
+        String violators =
                 setters(allowsRoot(pod.security()), pod.containersWith(NonRootChecks::allowsRoot));
-        if (!culprits.isEmpty()) {
+        if (!violators.isEmpty()) {
             return new PodSecurityViolation(
-                    REASON, culprits + " must not set securityContext.runAsNonRoot=false");
+                    REASON, violators + " must not set securityContext.runAsNonRoot=false");
         }
         List<String> silent = pod.containersWith(each -> !each.path(FIELD).isBoolean());
         return silent.isEmpty() || pod.security().path(FIELD).asBoolean(false)

@@ -181,11 +181,11 @@ public final class PodSecurityEvaluator {
     }
 
     private List<String> exemption(String name, JsonNode labels, PodSecurityLabels read) {
-        boolean unnoticed =
+        boolean insignificantUpdate =
                 !config.exemptNamespaces().contains(name)
                         || read.policy().privileged()
                         || read.policy().equals(config.defaults());
-        return unnoticed
+        return insignificantUpdate
                 ? List.of()
                 : List.of(
                         "namespace \"%s\" is exempt from Pod Security, and the policy (%s) will be ignored"

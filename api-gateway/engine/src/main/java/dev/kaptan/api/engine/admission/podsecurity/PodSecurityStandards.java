@@ -76,12 +76,12 @@ final class PodSecurityStandards {
         if (requested.privileged()) {
             return List.of();
         }
-        PodSecurityView shape = PodSecurityView.of(pod);
+        PodSecurityView view = PodSecurityView.of(pod);
         var violations = new ArrayList<PodSecurityViolation>();
         for (VersionedCheck versionedCheck : ENTRIES) {
             PodSecurityViolation violation =
                     versionedCheck.appliesTo(requested)
-                            ? versionedCheck.podCheck().check(shape, requested.minor())
+                            ? versionedCheck.podCheck().check(view, requested.minor())
                             : null;
             if (violation != null) {
                 violations.add(violation);

@@ -39,10 +39,10 @@ final class SecurityProfileChecks {
 
     static @Nullable PodSecurityViolation appArmor(PodSecurityView pod, int minor) {
         var forbidden = new TreeSet<String>();
-        var culprits = new ArrayList<String>();
+        var violators = new ArrayList<String>();
         String setters = profileSetters(pod, "appArmorProfile", forbidden);
         if (!setters.isEmpty()) {
-            culprits.add(setters);
+            violators.add(setters);
         }
         var annotations = new TreeSet<String>();
         pod.annotations()
@@ -54,15 +54,15 @@ final class SecurityProfileChecks {
                     }
                 });
         if (!annotations.isEmpty()) {
-            culprits.add(plural("annotation", annotations));
+            violators.add(plural("annotation", annotations));
             forbidden.addAll(annotations);
         }
-        return culprits.isEmpty()
+        return violators.isEmpty()
                 ? null
                 : new PodSecurityViolation(
                         plural("forbidden AppArmor profile", forbidden),
                         "%s must not set AppArmor profile type to %s"
-                                .formatted(String.join(" and ", culprits), quoted(forbidden)));
+                                .formatted(String.join(" and ", violators), quoted(forbidden)));
     }
 
     private static boolean isAppArmorAllowed(String profile) {

@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.match.CelEvaluator;
 import dev.kaptan.api.engine.admission.mutation.MutationApplier;
-import dev.kaptan.api.engine.admission.mutation.ReinvocationContext;
+import dev.kaptan.api.engine.admission.mutation.MutatorReinvocationTracker;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
 import dev.kaptan.api.engine.admission.policy.MutatingPolicy.Mutation;
 import dev.kaptan.api.engine.admission.policy.PolicyParamResolver.PolicyParameter;
@@ -28,12 +28,12 @@ import java.util.function.Supplier;
 final class MutatingPolicyDispatcher {
 
     /** The state that policies keep between the first round and reinvocation. */
-    private record PolicyReinvocationState(ReinvocationContext reinvocationContext) {}
+    private record PolicyReinvocationState(MutatorReinvocationTracker reinvocationContext) {}
 
     private final AdmissionRequest request;
     private final Supplier<AdmissionMatchContext> subjects;
     private final PolicyParamResolver parameters;
-    private final ReinvocationContext reinvocationContext;
+    private final MutatorReinvocationTracker reinvocationContext;
     private final MutationFailures failures;
     private AdmissionMatchContext matchContext;
 
@@ -51,7 +51,7 @@ final class MutatingPolicyDispatcher {
                 request.reinvocation()
                         .pluginState(
                                 PolicyReinvocationState.class,
-                                () -> new PolicyReinvocationState(new ReinvocationContext()))
+                                () -> new PolicyReinvocationState(new MutatorReinvocationTracker()))
                         .reinvocationContext();
         this.failures = new MutationFailures(request);
         this.matchContext = subjects.get();

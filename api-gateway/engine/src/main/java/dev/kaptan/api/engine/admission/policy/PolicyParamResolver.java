@@ -9,7 +9,7 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.selector.LabelSelector;
-import dev.kaptan.cel.schema.JsonValues;
+import dev.kaptan.cel.schema.JsonToCelConverter;
 import dev.kaptan.cel.value.CelNull;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class PolicyParamResolver {
         static PolicyParameter of(ObjectNode object) {
             return new PolicyParameter(
                     MetadataFields.namespace(object) + "/" + MetadataFields.name(object),
-                    JsonValues.of(object));
+                    JsonToCelConverter.of(object));
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.model.apply.AdmissionPolicyMerge;
+import dev.kaptan.api.model.apply.ApplyConfigurationMerger;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Details;
-import dev.kaptan.cel.schema.CelJsonConverter;
+import dev.kaptan.cel.schema.CelToJsonConverter;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.ConstructedObject;
 
@@ -28,12 +28,12 @@ final class PolicyPatchApplier {
      * @throws CelException if the merge fails
      */
     static ObjectNode applyConfiguration(Object result, ObjectNode before, Kind kind) {
-        var config = (ObjectNode) CelJsonConverter.of(result);
+        var config = (ObjectNode) CelToJsonConverter.of(result);
         requireTypes((ConstructedObject) result);
         config.set("apiVersion", before.path("apiVersion"));
         config.set("kind", before.path("kind"));
         try {
-            ObjectNode merged = AdmissionPolicyMerge.merge(before, config, kind.schema());
+            ObjectNode merged = ApplyConfigurationMerger.merge(before, config, kind.schema());
             return decoded(kind, merged.deepCopy(), FieldValidation.IGNORE);
         } catch (IllegalArgumentException e) {
             throw new CelException("error applying patch: " + e.getMessage());
@@ -48,7 +48,7 @@ final class PolicyPatchApplier {
      * @throws ApiException InternalError if the result is not a valid object of the kind
      */
     static ObjectNode applyJsonPatch(Object result, ObjectNode before, Kind kind) {
-        JsonNode patch = CelJsonConverter.of(result);
+        JsonNode patch = CelToJsonConverter.of(result);
         for (Object each : (List<?>) result) {
             if (((ConstructedObject) each).field("value") instanceof ConstructedObject value) {
                 requireTypes(value);

@@ -5,8 +5,8 @@ import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
-import dev.kaptan.api.engine.admission.policy.PolicyEvaluation.ValidationFailure;
 import dev.kaptan.api.engine.admission.policy.PolicyParamResolver.PolicyParameter;
+import dev.kaptan.api.engine.admission.policy.ValidatingPolicyEvaluator.ValidationFailure;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
@@ -85,13 +85,13 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
             ArrayNode audited) {
         CommonPolicyParts policyParts = bound.policy().policyParts();
         AdmissionRequest request = matchContext.request();
-        var validationActions = new ValidationActions(request, bound.binding(), audited);
+        var validationActions = new ValidationActionExecutor(request, bound.binding(), audited);
         try {
             for (PolicyParameter parameter :
                     parameters.find(policyParts, bound.binding(), request.namespace())) {
                 Map<String, Object> values = new HashMap<>(matchContext.values(bound.version()));
                 values.put("params", parameter.value());
-                new PolicyEvaluation(bound.policy(), values)
+                new ValidatingPolicyEvaluator(bound.policy(), values)
                         .failures()
                         .forEach(validationActions::add);
             }

@@ -60,7 +60,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                                 QuotaState.fromStatus(each.tree()).matches(evaluator, object))
                         .map(CachedObject::key)
                         .toList();
-        charge(request, counting, new QuotaDemand(request, evaluator, clock.instant()));
+        charge(request, counting, new RequestQuotaCharge(request, evaluator, clock.instant()));
     }
 
     /**
@@ -79,7 +79,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     /**
      * Charges all quotas. Checks them first if there are several, so that a rejection charges none.
      */
-    private void charge(AdmissionRequest request, List<String> quotas, QuotaDemand demand) {
+    private void charge(AdmissionRequest request, List<String> quotas, RequestQuotaCharge demand) {
         if (request.dryRun()) {
             quotas.forEach(quota -> ledger.dryRun(quota, demand));
             return;

@@ -7,7 +7,7 @@ import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
 import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,8 @@ public final class AdmissionWebhookInvoker {
             throw ApiException.badRequest(
                     "admission webhook \"" + hook.name() + "\" does not support dry run");
         }
-        return AdmissionReviewRequest.of(hook, Uids.next(random), mutating, matchContext, version);
+        return AdmissionReviewRequest.of(
+                hook, UidGenerator.next(random), mutating, matchContext, version);
     }
 
     /**

@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
-import dev.kaptan.api.engine.admission.mutation.ReinvocationContext;
+import dev.kaptan.api.engine.admission.mutation.MutatorReinvocationTracker;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.extension.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
@@ -49,9 +49,10 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
         if (hooks.isEmpty() || !caller.isServing()) {
             return;
         }
-        ReinvocationContext reinvocationContext =
+        MutatorReinvocationTracker reinvocationContext =
                 request.reinvocation()
-                        .pluginState(ReinvocationContext.class, ReinvocationContext::new);
+                        .pluginState(
+                                MutatorReinvocationTracker.class, MutatorReinvocationTracker::new);
         reinvocationContext.begin(request);
         var matchContext = new AdmissionMatchContext(request, registry.current(), authorizer);
         for (int index = 0; index < hooks.size(); index++) {

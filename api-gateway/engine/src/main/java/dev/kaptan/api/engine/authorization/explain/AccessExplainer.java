@@ -165,14 +165,14 @@ public final class AccessExplainer {
         var close = new ArrayList<AccessExplanation.RoleMatch>();
         for (GrantedRole role : roles.rolesOf(query.user())) {
             PolicyRule rule = allowing(role, request);
-            String objection =
+            String mismatchReason =
                     role.exists()
-                            ? RoleNearMiss.mismatch(role, request)
+                            ? RoleMismatchExplainer.mismatch(role, request)
                             : "the role does not exist";
             if (rule != null) {
                 allowing.add(new AccessExplanation.RoleMatch(role, rule, ""));
-            } else if (!objection.isEmpty() && close.size() < MAX_NEAR_MISSES) {
-                close.add(new AccessExplanation.RoleMatch(role, null, objection));
+            } else if (!mismatchReason.isEmpty() && close.size() < MAX_NEAR_MISSES) {
+                close.add(new AccessExplanation.RoleMatch(role, null, mismatchReason));
             }
         }
         boolean allowed = decision instanceof Decision.Allowed;

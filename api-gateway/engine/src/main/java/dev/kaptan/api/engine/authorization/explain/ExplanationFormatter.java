@@ -69,21 +69,27 @@ final class ExplanationFormatter {
 
     private String rule(PolicyRule rule) {
         var request = explanation.query().request();
-        String verbs = RoleNearMiss.shortened(rule.verbs(), request.verb());
+        String verbs = RoleMismatchExplainer.shortened(rule.verbs(), request.verb());
         if (!request.resourceRequest()) {
-            return verbs + " on " + RoleNearMiss.shortened(rule.nonResourceUrls(), request.path());
+            return verbs
+                    + " on "
+                    + RoleMismatchExplainer.shortened(rule.nonResourceUrls(), request.path());
         }
         String part = request.subresource().isEmpty() ? "" : "/" + request.subresource();
         String names =
                 rule.resourceNames().isEmpty()
                         ? ""
-                        : ", named " + RoleNearMiss.shortened(rule.resourceNames(), request.name());
+                        : ", named "
+                                + RoleMismatchExplainer.shortened(
+                                        rule.resourceNames(), request.name());
         String groups =
-                String.join(", ", rule.apiGroups().stream().map(RoleNearMiss::shown).toList());
+                String.join(
+                        ", ", rule.apiGroups().stream().map(RoleMismatchExplainer::shown).toList());
         return "%s on %s%s (API group %s)"
                 .formatted(
                         verbs,
-                        RoleNearMiss.shortened(rule.resources(), request.resource() + part),
+                        RoleMismatchExplainer.shortened(
+                                rule.resources(), request.resource() + part),
                         names,
                         groups);
     }

@@ -13,7 +13,7 @@ import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
@@ -51,7 +51,7 @@ public final class ReviewHandler {
 
     public ApiResponse serve(ServedResource resource, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
-        ObjectNode review = RequestBodies.object(resource.kind(), request).object();
+        ObjectNode review = RequestBodyDecoder.object(resource.kind(), request).object();
         Json.ensureObject(review, "metadata").putNull("creationTimestamp");
         ObjectNode spec = Json.ensureObject(review, "spec");
         User user = request.user();

@@ -16,14 +16,14 @@ final class HealthEndpoints {
 
     /** The checks that a restart might fix. Upstream also includes the KMS plugins. */
     private static final Set<String> LIVENESS_CHECKS =
-            Set.of(HealthChecks.PING, HealthChecks.STORE);
+            Set.of(HealthCheckRunner.PING, HealthCheckRunner.STORE);
 
     private static final Set<String> READINESS_ONLY_CHECKS =
-            Set.of(HealthChecks.KMS_PROVIDERS, HealthChecks.SHUTDOWN);
+            Set.of(HealthCheckRunner.KMS_PROVIDERS, HealthCheckRunner.SHUTDOWN);
 
-    private final HealthChecks checks;
+    private final HealthCheckRunner checks;
 
-    HealthEndpoints(HealthChecks checks) {
+    HealthEndpoints(HealthCheckRunner checks) {
         this.checks = checks;
     }
 

@@ -133,7 +133,7 @@ public final class NonResourceHandler {
     public NonResourceHandler(
             Supplier<Kinds> kinds,
             Supplier<List<AggregatedGroupVersion>> remote,
-            HealthChecks checks,
+            HealthCheckRunner checks,
             String serverAddress) {
         this.kinds = kinds;
         this.remote = remote;

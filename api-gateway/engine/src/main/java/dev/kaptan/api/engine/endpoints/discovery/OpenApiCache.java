@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
-import dev.kaptan.api.model.openapi.OpenApiDocuments;
+import dev.kaptan.api.model.openapi.OpenApiDocumentBuilder;
 import dev.kaptan.api.model.openapi.OpenApiFragment;
 import dev.kaptan.api.model.status.ApiException;
 
@@ -50,7 +50,7 @@ final class OpenApiCache {
 
     private static final Executor V3_BUILDER = builder("openapi-v3");
 
-    private final OpenApiDocuments documents;
+    private final OpenApiDocumentBuilder documents;
     private final Set<String> v3Paths;
     private final Map<String, Future<HashedDocument>> built = new ConcurrentHashMap<>();
 
@@ -67,7 +67,7 @@ final class OpenApiCache {
 
     private OpenApiCache(
             Kinds kinds, IdentityHashMap<Kind, Map<String, DeflatedFragment>> earlier) {
-        documents = new OpenApiDocuments(kinds, ServerVersion.GIT_VERSION);
+        documents = new OpenApiDocumentBuilder(kinds, ServerVersion.GIT_VERSION);
         v3Paths = new LinkedHashSet<>(documents.v3Paths());
         kinds.all()
                 .forEach(kind ->

@@ -9,7 +9,7 @@ import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.AuthorizerOrder;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
@@ -77,7 +77,7 @@ public final class LoopbackServer implements AutoCloseable {
     private final AtomicLong requests = new AtomicLong();
     private final Queue<InjectedError> injectedErrors = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = BlockingIoThreads.perTask("api");
-    private final ProxiedRequestHandler others;
+    private final ProxiedRequestHandler proxiedHandler;
 
     /**
      * Binds a free loopback port. Clients can connect immediately and get responses once a server
@@ -123,10 +123,10 @@ public final class LoopbackServer implements AutoCloseable {
      * @param rbac whether to enforce RBAC; otherwise every user is an administrator
      */
     public LoopbackServer(
-            HttpServer http, Clock clock, boolean rbac, ProxiedRequestHandler others) {
+            HttpServer http, Clock clock, boolean rbac, ProxiedRequestHandler proxiedHandler) {
         this.http = http;
         this.rbac = rbac;
-        this.others = others;
+        this.proxiedHandler = proxiedHandler;
         store = new InMemoryKeyValueStore(clock);
         // Generates the keys while the kinds load; each takes a tenth of a JVM's first cluster
         // startup.
@@ -157,7 +157,7 @@ public final class LoopbackServer implements AutoCloseable {
                         keys.getPublic(),
                         "https://kubernetes.default.svc.cluster.local"),
                 List.of(),
-                AuthorizerOrder.NODE_RBAC,
+                AuthorizerChainFactory.NODE_RBAC,
                 AdmissionConfig.BUILT_IN,
                 webhooks,
                 KubeletStatsReader.NONE,
@@ -248,7 +248,7 @@ public final class LoopbackServer implements AutoCloseable {
         switch (serve(call)) {
             case ApiResponse.Document document -> call.respond(document);
             case ApiResponse.Watch watch -> call.respond(watch);
-            case ApiResponse other -> call.respond(others.handle(other, call.method()));
+            case ApiResponse other -> call.respond(proxiedHandler.handle(other, call.method()));
         }
     }
 

@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
@@ -44,8 +44,8 @@ public final class ApiAggregator implements AutoCloseable {
     private final ApiServiceEndpointResolver services;
     private final ApiServiceWriter writer;
     private final ExtensionServerInvoker caller;
-    private final CrdRegistrationController custom;
-    private final CacheSyncLoop follower;
+    private final CrdRegistrationController crdRegistration;
+    private final CacheSyncLoop syncLoop;
 
     /**
      * The monitors of remote APIServices by group version path. The map is replaced, never
@@ -58,7 +58,7 @@ public final class ApiAggregator implements AutoCloseable {
     public ApiAggregator(
             ResourceRegistry registry,
             WritePipeline pipeline,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             ExtensionServerInvoker caller,
             Clock clock) {
         var resources = registry.current();
@@ -66,8 +66,8 @@ public final class ApiAggregator implements AutoCloseable {
         this.services = new ApiServiceEndpointResolver(resources);
         this.writer = new ApiServiceWriter(apiServices, pipeline, deletion, clock);
         this.caller = caller;
-        this.custom = new CrdRegistrationController(registry, apiServices, writer);
-        this.follower =
+        this.crdRegistration = new CrdRegistrationController(registry, apiServices, writer);
+        this.syncLoop =
                 new CacheSyncLoop(
                         "APIServices",
                         () ->
@@ -84,8 +84,8 @@ public final class ApiAggregator implements AutoCloseable {
     /** Loads all existing APIServices, then watches them for changes. */
     public void start() {
         reconcile();
-        follower.start();
-        custom.start();
+        syncLoop.start();
+        crdRegistration.start();
     }
 
     /**
@@ -97,11 +97,11 @@ public final class ApiAggregator implements AutoCloseable {
         if (known.isEmpty() || request.apiVersion().isEmpty()) {
             return null;
         }
-        var follower = known.get("/apis/" + request.apiGroup() + "/" + request.apiVersion());
-        if (follower == null) {
+        var service = known.get("/apis/" + request.apiGroup() + "/" + request.apiVersion());
+        if (service == null) {
             return null;
         }
-        var server = follower.server();
+        var server = service.server();
         return server == null ? unavailable() : server;
     }
 
@@ -175,8 +175,8 @@ public final class ApiAggregator implements AutoCloseable {
 
     @Override
     public void close() {
-        follower.close();
-        custom.close();
+        syncLoop.close();
+        crdRegistration.close();
         remote.values().forEach(ApiServiceMonitor::close);
     }
 }

@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ApiServiceEndpointResolver.Resolution;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionDiscoveryCheck.DiscoveryResult;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.helpers.time.Backoff;
 
 import org.jspecify.annotations.Nullable;
@@ -30,9 +30,9 @@ final class ApiServiceMonitor implements AutoCloseable {
     private final RemoteApiServiceSpec api;
     private final ApiServiceEndpointResolver services;
     private final ExtensionDiscoveryCheck check;
-    private final Consumer<CrdCondition> report;
+    private final Consumer<JsonStatusCondition> report;
     private final Runnable changed;
-    private final CacheSyncLoop follower;
+    private final CacheSyncLoop syncLoop;
     private volatile AvailabilityState state;
     private int failures;
 
@@ -44,7 +44,7 @@ final class ApiServiceMonitor implements AutoCloseable {
             RemoteApiServiceSpec api,
             ApiServiceEndpointResolver services,
             ExtensionDiscoveryCheck check,
-            Consumer<CrdCondition> report,
+            Consumer<JsonStatusCondition> report,
             Runnable changed) {
         this.api = api;
         this.services = services;
@@ -52,7 +52,7 @@ final class ApiServiceMonitor implements AutoCloseable {
         this.report = report;
         this.changed = changed;
         this.state = new AvailabilityState(null, versionOf(false, null, null));
-        this.follower =
+        this.syncLoop =
                 new CacheSyncLoop(
                         "endpoints of the APIService " + api.name(),
                         () -> services.watch(api),
@@ -63,7 +63,7 @@ final class ApiServiceMonitor implements AutoCloseable {
     }
 
     void start() {
-        follower.start();
+        syncLoop.start();
     }
 
     RemoteApiServiceSpec api() {
@@ -132,8 +132,8 @@ final class ApiServiceMonitor implements AutoCloseable {
                 : Backoff.exponential(MIN_DELAY, MAX_DELAY).after(failures);
     }
 
-    private static CrdCondition condition(boolean available, String reason, String message) {
-        return new CrdCondition("Available", available, reason, message);
+    private static JsonStatusCondition condition(boolean available, String reason, String message) {
+        return new JsonStatusCondition("Available", available, reason, message);
     }
 
     private void update(@Nullable ExtensionServer server, AggregatedGroupVersion version) {
@@ -146,6 +146,6 @@ final class ApiServiceMonitor implements AutoCloseable {
 
     @Override
     public void close() {
-        follower.close();
+        syncLoop.close();
     }
 }

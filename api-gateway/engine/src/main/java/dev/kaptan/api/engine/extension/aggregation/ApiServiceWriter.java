@@ -3,12 +3,12 @@ package dev.kaptan.api.engine.extension.aggregation;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.write.DeletionOptions;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
 import dev.kaptan.api.engine.registry.write.UpdateFunction;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.registry.write.WriteScope;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 
@@ -24,13 +24,13 @@ final class ApiServiceWriter {
 
     private final ServedResource apiServices;
     private final WritePipeline pipeline;
-    private final ObjectDeletion deletion;
+    private final ObjectDeleter deletion;
     private final Clock clock;
 
     ApiServiceWriter(
             ServedResource apiServices,
             WritePipeline pipeline,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             Clock clock) {
         this.apiServices = apiServices;
         this.pipeline = pipeline;
@@ -39,7 +39,7 @@ final class ApiServiceWriter {
     }
 
     /** Sets a condition. Does nothing if it is already set or the APIService has been deleted. */
-    void report(String name, CrdCondition condition) {
+    void report(String name, JsonStatusCondition condition) {
         WriteTarget target = target("status", name);
         ignoringReason(
                 "NotFound",
@@ -50,7 +50,7 @@ final class ApiServiceWriter {
                                 UpdateFunction.ofExisting(target, old -> with(condition, old))));
     }
 
-    private ObjectNode with(CrdCondition condition, ObjectNode old) {
+    private ObjectNode with(JsonStatusCondition condition, ObjectNode old) {
         ObjectNode apiService = old.deepCopy();
         if (!condition.isPresentIn(apiService)) {
             condition.setOn(apiService, clock.instant());

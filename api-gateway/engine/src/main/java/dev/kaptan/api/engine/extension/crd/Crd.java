@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.builtin.extension.CrdStrategy;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
@@ -84,20 +84,20 @@ record Crd(ObjectNode tree) {
     }
 
     private boolean has(String condition) {
-        return CrdCondition.isTrue(tree, condition);
+        return JsonStatusCondition.isTrue(tree, condition);
     }
 
     boolean established() {
-        return has(CrdCondition.ESTABLISHED);
+        return has(JsonStatusCondition.ESTABLISHED);
     }
 
     /** Returns whether the CRD's objects are served. */
     boolean served() {
-        return has(CrdCondition.NAMES_ACCEPTED) || established();
+        return has(JsonStatusCondition.NAMES_ACCEPTED) || established();
     }
 
     boolean terminating() {
-        return has(CrdCondition.TERMINATING);
+        return has(JsonStatusCondition.TERMINATING);
     }
 
     /** Returns whether the CRD is waiting for its objects to be deleted. */

@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
@@ -75,8 +75,8 @@ public final class CrdController implements AutoCloseable {
 
     private List<Kind> kinds = List.of();
     private volatile Set<String> terminating = Set.of();
-    private final ServedRevision servedRevision = new ServedRevision();
-    private final CacheSyncLoop follower;
+    private final ServedCrdRevisionTracker servedRevision = new ServedCrdRevisionTracker();
+    private final CacheSyncLoop syncLoop;
 
     private CrdController(
             ServedResource crds,
@@ -91,7 +91,7 @@ public final class CrdController implements AutoCloseable {
         this.served = new CrdKindCache(factory);
         this.cleanup = cleanup;
         this.clock = clock;
-        this.follower =
+        this.syncLoop =
                 new CacheSyncLoop(
                         "CustomResourceDefinitions",
                         () -> crds.cache().watch(ObjectSelection.all(crds.prefix("")), 0),
@@ -105,9 +105,9 @@ public final class CrdController implements AutoCloseable {
     public static CrdController of(
             ResourceRegistry registry,
             WritePipeline pipeline,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             ValidationRuleCompiler rules,
-            ConversionWebhookFactory webhooks,
+            CrdConverterFactory webhooks,
             Clock clock) {
         ServedResource crds =
                 registry.current()
@@ -130,7 +130,7 @@ public final class CrdController implements AutoCloseable {
         CacheSnapshot first = initialSnapshot();
         serve(read(first));
         servedRevision.advance(first.revision());
-        follower.start();
+        syncLoop.start();
     }
 
     /** Retries, because loading many large CRDs can exceed the request timeout. */
@@ -208,7 +208,7 @@ public final class CrdController implements AutoCloseable {
 
     @Override
     public void close() {
-        follower.close();
+        syncLoop.close();
         cleanup.close();
     }
 

@@ -1,18 +1,18 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.TERMINATING;
+import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.TERMINATING;
 
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.write.DeletionOptions;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
 import dev.kaptan.api.model.builtin.extension.CrdStrategy;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
@@ -41,23 +41,23 @@ final class CrdFinalizer implements AutoCloseable {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
-    private static final CrdCondition IN_PROGRESS =
-            new CrdCondition(
+    private static final JsonStatusCondition IN_PROGRESS =
+            new JsonStatusCondition(
                     TERMINATING,
                     true,
                     "InstanceDeletionInProgress",
                     "CustomResource deletion is in progress");
-    private static final CrdCondition COMPLETED =
-            new CrdCondition(
+    private static final JsonStatusCondition COMPLETED =
+            new JsonStatusCondition(
                     TERMINATING, false, "InstanceDeletionCompleted", "removed all instances");
-    private static final CrdCondition NEVER_ESTABLISHED =
-            new CrdCondition(
+    private static final JsonStatusCondition NEVER_ESTABLISHED =
+            new JsonStatusCondition(
                     TERMINATING, false, "NeverEstablished", "resource was never established");
 
     private final ResourceRegistry registry;
     private final CrdKindFactory kinds;
     private final CrdStatusWriter writer;
-    private final ObjectDeletion deletion;
+    private final ObjectDeleter deletion;
     private final Clock clock;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
 
@@ -65,7 +65,7 @@ final class CrdFinalizer implements AutoCloseable {
             ResourceRegistry registry,
             CrdKindFactory kinds,
             CrdStatusWriter writer,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             Clock clock) {
         this.registry = registry;
         this.kinds = kinds;
@@ -177,7 +177,7 @@ final class CrdFinalizer implements AutoCloseable {
         try {
             report(
                     crd,
-                    new CrdCondition(
+                    new JsonStatusCondition(
                             TERMINATING,
                             true,
                             "InstanceDeletionFailed",
@@ -189,7 +189,7 @@ final class CrdFinalizer implements AutoCloseable {
     }
 
     /** Sets the condition and returns the whole updated CRD. */
-    private Crd report(Crd crd, CrdCondition condition) {
+    private Crd report(Crd crd, JsonStatusCondition condition) {
         return writer.write(
                 crd,
                 now -> {
@@ -202,7 +202,7 @@ final class CrdFinalizer implements AutoCloseable {
     /**
      * Removes the cleanup finalizer, after which the CRD is deleted unless it has other finalizers.
      */
-    private void removeFinalizer(Crd crd, CrdCondition condition) {
+    private void removeFinalizer(Crd crd, JsonStatusCondition condition) {
         writer.write(
                 crd,
                 now -> {

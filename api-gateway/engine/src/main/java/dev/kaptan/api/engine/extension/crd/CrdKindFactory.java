@@ -100,7 +100,7 @@ final class CrdKindFactory {
         var definitions = new CrdOpenApiSchemas(group, name, names, schema(version));
         var strategy =
                 new CustomResourceStrategy(
-                        new CustomResourceStoredForm(versions, apiVersion),
+                        new CustomResourceStorageConversion(versions, apiVersion),
                         versions.rulesOf(apiVersion),
                         Json.at(version, "subresources").has("status"),
                         deprecation(crd, version),

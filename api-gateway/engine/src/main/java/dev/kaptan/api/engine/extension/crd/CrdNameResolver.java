@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
@@ -23,9 +23,9 @@ final class CrdNameResolver {
     private final ObjectNode accepted;
     private final Set<String> resources = new HashSet<>();
     private final Set<String> kinds = new HashSet<>();
-    private CrdCondition condition =
-            new CrdCondition(
-                    CrdCondition.NAMES_ACCEPTED, true, "NoConflicts", "no conflicts found");
+    private JsonStatusCondition condition =
+            new JsonStatusCondition(
+                    JsonStatusCondition.NAMES_ACCEPTED, true, "NoConflicts", "no conflicts found");
 
     /**
      * @param others other CRDs; only those in the same group are considered
@@ -94,7 +94,8 @@ final class CrdNameResolver {
     }
 
     private void reject(String reason, String message) {
-        condition = new CrdCondition(CrdCondition.NAMES_ACCEPTED, false, reason, message);
+        condition =
+                new JsonStatusCondition(JsonStatusCondition.NAMES_ACCEPTED, false, reason, message);
     }
 
     private void copy(String field) {
@@ -110,7 +111,7 @@ final class CrdNameResolver {
         return accepted;
     }
 
-    CrdCondition condition() {
+    JsonStatusCondition condition() {
         return condition;
     }
 }

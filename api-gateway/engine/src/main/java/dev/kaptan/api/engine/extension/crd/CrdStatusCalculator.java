@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.APPROVED;
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.ESTABLISHED;
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.NAMES_ACCEPTED;
-import static dev.kaptan.api.model.builtin.extension.CrdCondition.NON_STRUCTURAL;
+import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.APPROVED;
+import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.ESTABLISHED;
+import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.NAMES_ACCEPTED;
+import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.NON_STRUCTURAL;
 
-import dev.kaptan.api.model.builtin.extension.CrdCondition;
+import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class CrdStatusCalculator {
      * objects are served.
      */
     static ObjectNode withAcceptedNames(Crd crd, Collection<Crd> others, Instant now) {
-        CrdCondition approval = approval(crd);
+        JsonStatusCondition approval = approval(crd);
         if (hasAcceptedNames(crd, approval)) {
             return crd.tree();
         }
@@ -39,7 +39,7 @@ final class CrdStatusCalculator {
         names.condition().setOn(planned, now);
         if (!crd.established()) {
             boolean accepted = names.condition().active();
-            new CrdCondition(
+            new JsonStatusCondition(
                             ESTABLISHED,
                             false,
                             accepted ? "Installing" : "NotAccepted",
@@ -54,9 +54,9 @@ final class CrdStatusCalculator {
         return planned;
     }
 
-    private static boolean hasAcceptedNames(Crd crd, @Nullable CrdCondition approval) {
+    private static boolean hasAcceptedNames(Crd crd, @Nullable JsonStatusCondition approval) {
         return crd.acceptedNames().equals(crd.spec().path("names"))
-                && CrdCondition.isTrue(crd.tree(), NAMES_ACCEPTED)
+                && JsonStatusCondition.isTrue(crd.tree(), NAMES_ACCEPTED)
                 && (approval == null || approval.isPresentIn(crd.tree()));
     }
 
@@ -67,21 +67,22 @@ final class CrdStatusCalculator {
      * @param failure why the CRD cannot be served; empty if it can
      */
     static ObjectNode withServingCondition(Crd crd, String failure, Instant now) {
-        CrdCondition desired =
+        JsonStatusCondition desired =
                 failure.isEmpty()
-                        ? new CrdCondition(
+                        ? new JsonStatusCondition(
                                 ESTABLISHED,
                                 true,
                                 "InitialNamesAccepted",
                                 "the initial names have been accepted")
-                        : new CrdCondition(NON_STRUCTURAL, true, "Violations", failure);
-        boolean healed = failure.isEmpty() && CrdCondition.isTrue(crd.tree(), NON_STRUCTURAL);
+                        : new JsonStatusCondition(NON_STRUCTURAL, true, "Violations", failure);
+        boolean healed =
+                failure.isEmpty() && JsonStatusCondition.isTrue(crd.tree(), NON_STRUCTURAL);
         if (!crd.served() || (desired.isPresentIn(crd.tree()) && !healed)) {
             return crd.tree();
         }
         ObjectNode planned = crd.tree().deepCopy();
         if (healed) {
-            CrdCondition.remove(planned, NON_STRUCTURAL);
+            JsonStatusCondition.remove(planned, NON_STRUCTURAL);
         }
         desired.setOn(planned, now);
         return planned;
@@ -91,7 +92,7 @@ final class CrdStatusCalculator {
      * Returns the approval condition for Kubernetes project groups (KEP-1111), or null for other
      * groups.
      */
-    private static @Nullable CrdCondition approval(Crd crd) {
+    private static @Nullable JsonStatusCondition approval(Crd crd) {
         String group = crd.group();
         boolean isProtected =
                 group.endsWith(".k8s.io")
@@ -103,7 +104,7 @@ final class CrdStatusCalculator {
         }
         String text = Json.text(crd.tree(), "metadata", "annotations", APPROVAL);
         if (text.isEmpty()) {
-            return new CrdCondition(
+            return new JsonStatusCondition(
                     APPROVED,
                     false,
                     "MissingAnnotation",
@@ -112,12 +113,13 @@ final class CrdStatusCalculator {
                             + "\", see https://github.com/kubernetes/enhancements/pull/1111");
         }
         if (text.startsWith("unapproved")) {
-            return new CrdCondition(
+            return new JsonStatusCondition(
                     APPROVED, false, "UnapprovedAnnotation", "not approved: \"" + text + "\"");
         }
         return isUrl(text)
-                ? new CrdCondition(APPROVED, true, "ApprovedAnnotation", "approved in " + text)
-                : new CrdCondition(
+                ? new JsonStatusCondition(
+                        APPROVED, true, "ApprovedAnnotation", "approved in " + text)
+                : new JsonStatusCondition(
                         APPROVED,
                         false,
                         "InvalidAnnotation",

@@ -5,8 +5,8 @@ import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StorageConversion;
-import dev.kaptan.api.model.kind.StrategySteps;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import java.util.Map;
 final class CustomResourceStrategy implements KindStrategy {
 
     private final CrdVersions versions;
-    private final CustomResourceStoredForm form;
+    private final CustomResourceStorageConversion form;
     private final CustomResourceSchema rules;
     private final boolean hasStatus;
     private final String deprecation;
@@ -35,7 +35,7 @@ final class CustomResourceStrategy implements KindStrategy {
      * @param definitions the definitions for OpenAPI documents
      */
     CustomResourceStrategy(
-            CustomResourceStoredForm form,
+            CustomResourceStorageConversion form,
             CustomResourceSchema rules,
             boolean hasStatus,
             String deprecation,
@@ -78,14 +78,14 @@ final class CustomResourceStrategy implements KindStrategy {
         if (hasStatus) {
             object.remove("status");
         }
-        StrategySteps.initGeneration(object);
+        KindStrategySupport.initGeneration(object);
     }
 
     /** Any change outside the metadata increments the generation. */
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (hasStatus) {
-            StrategySteps.restoreField(object, old, "status");
+            KindStrategySupport.restoreField(object, old, "status");
         }
         boolean same = SemanticEquality.isEqual(withoutMetadata(object), withoutMetadata(old));
         long generation = Json.at(old, "metadata", "generation").asLong(0);

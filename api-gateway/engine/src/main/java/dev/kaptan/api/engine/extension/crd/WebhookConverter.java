@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.extension.crd;
 import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
 import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
-import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
@@ -60,7 +60,7 @@ final class WebhookConverter implements CustomResourceConverter {
 
     private List<ObjectNode> review(List<ObjectNode> objects, String apiVersion) {
         String about = describe(objects.getFirst());
-        String uid = Uids.next(random);
+        String uid = UidGenerator.next(random);
         JsonNode responses;
         try {
             byte[] response =

@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.extension.webhook;
 
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
-import dev.kaptan.service.httpclient.ProxyEnvironment;
+import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 import dev.kaptan.service.tls.CaBundleSslContexts;
 
 import java.io.EOFException;
@@ -39,17 +39,17 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     private record ClientKey(String serverName, String authorities) {}
 
     private final Map<ClientKey, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
-    private final ProxyEnvironment proxies;
+    private final EnvironmentProxySelector proxies;
 
     /** Uses the proxy settings of this process. */
     public WebhookClient() {
-        this(ProxyEnvironment.FROM_PROCESS_ENV);
+        this(EnvironmentProxySelector.FROM_PROCESS_ENV);
     }
 
     /**
      * @param proxies the proxy settings for webhooks that are not Services
      */
-    public WebhookClient(ProxyEnvironment proxies) {
+    public WebhookClient(EnvironmentProxySelector proxies) {
         this.proxies = proxies;
     }
 
@@ -128,8 +128,8 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     /**
      * Returns the HTTP proxy settings. Services bypass the proxy, because they resolve to Pod IPs.
      */
-    private ProxyEnvironment proxies(WebhookEndpoint endpoint) {
-        return endpoint.serverName().endsWith(".svc") ? ProxyEnvironment.NONE : proxies;
+    private EnvironmentProxySelector proxies(WebhookEndpoint endpoint) {
+        return endpoint.serverName().endsWith(".svc") ? EnvironmentProxySelector.NONE : proxies;
     }
 
     private HttpClient client(WebhookEndpoint endpoint) {

@@ -24,16 +24,18 @@ public final class ComponentStatusHandler {
     private static final String STORE = "etcd-0";
 
     private final Supplier<String> storeFailure;
-    private final ComponentHealthReader others;
+    private final ComponentHealthReader healthReader;
     private final ResponseEncoder encoder;
 
     /**
      * @param storeFailure supplies the store's error; empty if it is healthy
      */
     public ComponentStatusHandler(
-            Supplier<String> storeFailure, ComponentHealthReader others, ResponseEncoder encoder) {
+            Supplier<String> storeFailure,
+            ComponentHealthReader healthReader,
+            ResponseEncoder encoder) {
         this.storeFailure = storeFailure;
-        this.others = others;
+        this.healthReader = healthReader;
         this.encoder = encoder;
     }
 
@@ -73,7 +75,7 @@ public final class ComponentStatusHandler {
         var store =
                 new ComponentCheckResult(
                         STORE, failure.isEmpty(), failure.isEmpty() ? "ok" : failure);
-        return Stream.concat(Stream.of(store), others.read().stream());
+        return Stream.concat(Stream.of(store), healthReader.read().stream());
     }
 
     private static ObjectNode tree(Kind kind, ComponentCheckResult component) {

@@ -72,13 +72,14 @@ public final class MetricsApi {
                 : ApiException.notFound(MetricsKinds.GROUP, "nodemetrics", info.name());
     }
 
-    private List<ObjectNode> items(ServedResource about, ApiRequest request) {
-        var selection = ListOptions.forList(about, request.info(), request.query()).selection();
+    private List<ObjectNode> items(ServedResource servedResource, ApiRequest request) {
+        var selection =
+                ListOptions.forList(servedResource, request.info(), request.query()).selection();
         var objects =
-                about.cache().any().list(selection, "", 0).objects().stream()
+                servedResource.cache().any().list(selection, "", 0).objects().stream()
                         .map(CachedObject::tree)
                         .toList();
-        return about == nodes ? ofNodes(objects, request) : ofPods(objects);
+        return servedResource == nodes ? ofNodes(objects, request) : ofPods(objects);
     }
 
     private List<ObjectNode> ofNodes(List<ObjectNode> objects, ApiRequest request) {
@@ -93,7 +94,7 @@ public final class MetricsApi {
                 .toList();
     }
 
-    private static @Nullable ObjectNode node(ObjectNode node, @Nullable NodeMeasurement measured) {
+    private static @Nullable ObjectNode node(ObjectNode node, @Nullable NodeUsageWindow measured) {
         if (measured == null) {
             return null;
         }
@@ -120,7 +121,7 @@ public final class MetricsApi {
         return Json.text(pod, "spec", "nodeName");
     }
 
-    private static @Nullable ObjectNode pod(ObjectNode pod, @Nullable NodeMeasurement measured) {
+    private static @Nullable ObjectNode pod(ObjectNode pod, @Nullable NodeUsageWindow measured) {
         Map<String, ResourceUsage> usages =
                 measured == null ? null : measured.pod(MetadataFields.uid(pod));
         if (measured == null || usages == null) {
@@ -137,7 +138,7 @@ public final class MetricsApi {
         return item;
     }
 
-    private static ObjectNode item(String kind, ObjectNode object, NodeMeasurement measured) {
+    private static ObjectNode item(String kind, ObjectNode object, NodeUsageWindow measured) {
         String time = measured.at().truncatedTo(ChronoUnit.SECONDS).toString();
         ObjectNode item = Json.object();
         item.put("kind", kind);

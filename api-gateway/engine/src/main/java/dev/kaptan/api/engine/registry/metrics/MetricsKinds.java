@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.registry.metrics;
 
-import dev.kaptan.api.engine.extension.crd.ComputedKinds;
+import dev.kaptan.api.engine.extension.crd.VirtualKindFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
@@ -32,14 +32,14 @@ public final class MetricsKinds {
 
     public static List<Kind> all(ValidationRuleCompiler rules) {
         return List.of(
-                ComputedKinds.of(
+                VirtualKindFactory.of(
                         GROUP,
                         VERSION,
                         names("NodeMetrics", "nodes"),
                         false,
                         schema("\"usage\": " + USAGE),
                         rules),
-                ComputedKinds.of(
+                VirtualKindFactory.of(
                         GROUP,
                         VERSION,
                         names("PodMetrics", "pods"),

@@ -34,8 +34,8 @@ final class NodeMetricsCollector {
         this.clock = clock;
     }
 
-    Map<String, NodeMeasurement> of(Collection<String> names) {
-        var measured = new ConcurrentHashMap<String, NodeMeasurement>();
+    Map<String, NodeUsageWindow> of(Collection<String> names) {
+        var measured = new ConcurrentHashMap<String, NodeUsageWindow>();
         var calls = names.stream().map(name -> measuring(name, measured)).toList();
         try (var threads = BlockingIoThreads.perTask("measurement")) {
             threads.invokeAll(calls, TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -45,7 +45,7 @@ final class NodeMetricsCollector {
         return Map.copyOf(measured);
     }
 
-    private Callable<Void> measuring(String name, Map<String, NodeMeasurement> into) {
+    private Callable<Void> measuring(String name, Map<String, NodeUsageWindow> into) {
         return () -> {
             try {
                 into.put(name, node(name).get());

@@ -24,8 +24,8 @@ final class NodeUsageScraper {
     private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(30);
 
     private final Clock clock;
-    private final CoalescedCall<NodeMeasurement> call;
-    private volatile @Nullable NodeMeasurement last;
+    private final CoalescedCall<NodeUsageWindow> call;
+    private volatile @Nullable NodeUsageWindow last;
     private volatile Instant failedAt = Instant.EPOCH;
 
     /** Reads the node's {@code /stats/summary}. */
@@ -35,14 +35,14 @@ final class NodeUsageScraper {
 
     NodeUsageScraper(SummarySource source, Clock clock) {
         this.clock = clock;
-        Supplier<NodeMeasurement> measure = () -> measure(source);
+        Supplier<NodeUsageWindow> measure = () -> measure(source);
         this.call = CoalescedCall.ofBlocking(measure);
     }
 
     /**
      * @throws UncheckedIOException if the node does not respond
      */
-    NodeMeasurement get() {
+    NodeUsageWindow get() {
         var known = recent();
         return known == null ? call.get() : known;
     }
@@ -52,7 +52,7 @@ final class NodeUsageScraper {
      *
      * @throws UncheckedIOException if the last scrape failed recently
      */
-    private @Nullable NodeMeasurement recent() {
+    private @Nullable NodeUsageWindow recent() {
         if (failedAt.plus(FAILURE_BACKOFF).isAfter(clock.instant())) {
             throw new UncheckedIOException(new IOException("the node recently failed to respond"));
         }
@@ -60,7 +60,7 @@ final class NodeUsageScraper {
         return known != null && age(known).compareTo(CACHE_TTL) < 0 ? known : null;
     }
 
-    private Duration age(NodeMeasurement known) {
+    private Duration age(NodeUsageWindow known) {
         return Duration.between(known.at(), clock.instant());
     }
 
@@ -68,7 +68,7 @@ final class NodeUsageScraper {
      * Never runs concurrently. Checks the cache again, because another caller may have just scraped
      * the node.
      */
-    private NodeMeasurement measure(SummarySource source) {
+    private NodeUsageWindow measure(SummarySource source) {
         var recent = recent();
         if (recent != null) {
             return recent;
@@ -76,7 +76,7 @@ final class NodeUsageScraper {
         var known = last;
         var before =
                 known != null && age(known).compareTo(MAX_WINDOW) < 0 ? known.now() : first(source);
-        var measured = new NodeMeasurement(before, sample(source));
+        var measured = new NodeUsageWindow(before, sample(source));
         last = measured;
         return measured;
     }

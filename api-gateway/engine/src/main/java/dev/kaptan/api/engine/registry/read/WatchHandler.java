@@ -41,10 +41,11 @@ public final class WatchHandler {
     public ApiResponse serve(ServedResource resource, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateWatch(resource.kind(), request);
         ListOptions options = ListOptions.forWatch(resource, request.info(), request.query());
-        var form = new ResourceWatchEncoder(resource, format, clock);
+        var encoder = new ResourceWatchEncoder(resource, format, clock);
         var timeout = Duration.ofSeconds(Math.min(seconds(options), MAX_TIMEOUT_SECONDS));
         return new ApiResponse.Watch(
-                format.streamType(), sink -> copy(resource.cache(), options, form, timeout, sink));
+                format.streamType(),
+                sink -> copy(resource.cache(), options, encoder, timeout, sink));
     }
 
     /** Ends all watches. Later watches end after sending the current state. */
@@ -66,7 +67,7 @@ public final class WatchHandler {
     private void copy(
             WatchCache cache,
             ListOptions options,
-            ResourceWatchEncoder form,
+            ResourceWatchEncoder encoder,
             Duration timeout,
             Sink sink)
             throws IOException, InterruptedException {
@@ -74,7 +75,7 @@ public final class WatchHandler {
         try {
             cacheWatcher = subscribe(cache, options);
         } catch (ApiException expired) {
-            sink.frame(form.error(expired.status()));
+            sink.frame(encoder.error(expired.status()));
             sink.flush();
             return;
         }
@@ -83,7 +84,7 @@ public final class WatchHandler {
             if (ending) {
                 cacheWatcher.end();
             }
-            new WatchStream(cacheWatcher, options, form, timeout).copyTo(sink);
+            new WatchStream(cacheWatcher, options, encoder, timeout).copyTo(sink);
         } finally {
             running.remove(cacheWatcher);
         }

@@ -19,17 +19,17 @@ final class WatchStream {
 
     private final CacheWatcher cacheWatcher;
     private final ListOptions options;
-    private final ResourceWatchEncoder form;
+    private final ResourceWatchEncoder encoder;
     private final Duration timeout;
 
     WatchStream(
             CacheWatcher cacheWatcher,
             ListOptions options,
-            ResourceWatchEncoder form,
+            ResourceWatchEncoder encoder,
             Duration timeout) {
         this.cacheWatcher = cacheWatcher;
         this.options = options;
-        this.form = form;
+        this.encoder = encoder;
         this.timeout = timeout;
     }
 
@@ -50,17 +50,17 @@ final class WatchStream {
 
     private void writeInitial(Sink sink) throws IOException {
         for (CachedObject object : cacheWatcher.takeInitial()) {
-            sink.frame(form.frame(WatchEventType.ADDED, object));
+            sink.frame(encoder.frame(WatchEventType.ADDED, object));
         }
         if (Boolean.TRUE.equals(options.sendInitialEvents()) && options.bookmarks()) {
-            sink.frame(form.bookmark(cacheWatcher.start(), true));
+            sink.frame(encoder.bookmark(cacheWatcher.start(), true));
         }
         sink.flush();
     }
 
     private void write(@Nullable DeliveredEvent delivery, Sink sink) throws IOException {
         if (delivery != null) {
-            sink.frame(delivery.event().frame(form));
+            sink.frame(delivery.event().frame(encoder));
             if (cacheWatcher.idle()) {
                 sink.flush();
             }
@@ -70,7 +70,7 @@ final class WatchStream {
     private void bookmark(Sink sink) throws IOException {
         long revision = options.bookmarks() ? cacheWatcher.caughtUpTo() : 0;
         if (revision > 0) {
-            sink.frame(form.bookmark(revision, false));
+            sink.frame(encoder.bookmark(revision, false));
             sink.flush();
         }
     }

@@ -13,12 +13,12 @@ final class LegacyIpAllocations {
 
     private static final Duration UPGRADE_PERIOD = Duration.ofHours(1);
 
-    private final KeyValueAllocations claims;
+    private final KeyValueAllocationStore claims;
     private final Clock clock;
     private final Instant end;
     private boolean left;
 
-    LegacyIpAllocations(KeyValueAllocations claims, Clock clock) {
+    LegacyIpAllocations(KeyValueAllocationStore claims, Clock clock) {
         this.claims = claims;
         this.clock = clock;
         this.left = !claims.isEmpty();

@@ -7,7 +7,7 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
-import dev.kaptan.api.engine.registry.write.Allocator;
+import dev.kaptan.api.engine.registry.write.IpAndPortAllocator;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
@@ -26,13 +26,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Allocates the cluster IPs and node ports of Services. */
-public final class ServiceAllocator implements Allocator {
+public final class ServiceAllocator implements IpAndPortAllocator {
 
     private static final String NETWORKING = "networking.k8s.io";
 
     private final ServedResource services;
     private final LegacyIpAllocations legacy;
-    private final IpAddressAllocations addresses;
+    private final IpAddressAllocationStore addresses;
     private final AllocationStore nodePorts;
     private final ServiceRanges ranges;
     private final NodePortRange ports;
@@ -59,13 +59,13 @@ public final class ServiceAllocator implements Allocator {
         this.services = resources.require("", "v1", "services");
         this.legacy =
                 new LegacyIpAllocations(
-                        new KeyValueAllocations(store, "/registry/ranges/serviceips/", clock),
+                        new KeyValueAllocationStore(store, "/registry/ranges/serviceips/", clock),
                         clock);
         this.addresses =
-                new IpAddressAllocations(
+                new IpAddressAllocationStore(
                         resources.require(NETWORKING, "v1", "ipaddresses"), legacy, clock, random);
         this.nodePorts =
-                new KeyValueAllocations(store, "/registry/ranges/servicenodeports/", clock);
+                new KeyValueAllocationStore(store, "/registry/ranges/servicenodeports/", clock);
         this.ranges = new ServiceRanges(range, resources.require(NETWORKING, "v1", "servicecidrs"));
         this.ports = ports;
         this.random = random;
@@ -345,7 +345,7 @@ public final class ServiceAllocator implements Allocator {
 
         IpAddressRestoration(ObjectNode address) {
             this.ip = MetadataFields.name(address);
-            this.owner = IpAddressAllocations.owner(address);
+            this.owner = IpAddressAllocationStore.owner(address);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.registry.service;
 
 import dev.kaptan.helpers.net.IpAddress;
-import dev.kaptan.helpers.net.Ipv4;
+import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import java.util.List;
@@ -65,7 +65,7 @@ public record ServiceIpRange(Ipv4Cidr cidr) {
         if (!IpAddress.isIpv4(ip)) {
             return false;
         }
-        var address = Ipv4.parse(ip);
+        var address = Ipv4Address.parse(ip);
         return cidr.contains(address)
                 && !address.equals(cidr.first())
                 && !address.equals(cidr.last());

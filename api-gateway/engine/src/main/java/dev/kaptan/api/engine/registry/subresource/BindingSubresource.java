@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.write.AdmissionView;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.UpdateFunction;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.registry.write.WriteScope;
@@ -49,7 +49,7 @@ public final class BindingSubresource {
 
     public ApiResponse serve(ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
-        DecodedObject body = RequestBodies.object(bindings.kind(), request);
+        DecodedObject body = RequestBodyDecoder.object(bindings.kind(), request);
         ObjectNode binding = body.object();
         WriteTarget pod = WriteTarget.of(pods, request);
         WriteTarget target = pod.name().isEmpty() ? pod.named(MetadataFields.name(binding)) : pod;

@@ -11,8 +11,8 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.registry.write.AdmissionView;
 import dev.kaptan.api.engine.registry.write.DeletionOptions;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
@@ -37,14 +37,14 @@ public final class EvictionSubresource {
 
     private final Kind evictionKind;
     private final SubresourceCreateAdmission admission;
-    private final ObjectDeletion deletion;
+    private final ObjectDeleter deletion;
     private final DisruptionBudgetEnforcer budgets;
     private final Clock clock;
 
     public EvictionSubresource(
             ServedResources resources,
             AdmissionChain admission,
-            ObjectDeletion deletion,
+            ObjectDeleter deletion,
             Clock clock) {
         this.evictionKind =
                 Objects.requireNonNull(resources.kinds().byKind("policy", "v1", "Eviction"));
@@ -56,7 +56,7 @@ public final class EvictionSubresource {
 
     public ApiResponse serve(ServedResource pods, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
-        DecodedObject body = RequestBodies.object(evictionKind, LEGACY_VERSION, request);
+        DecodedObject body = RequestBodyDecoder.object(evictionKind, LEGACY_VERSION, request);
         WriteTarget target = WriteTarget.of(pods, request);
         if (MetadataFields.name(body.object()).isEmpty()) {
             MetadataFields.of(body.object()).put("name", target.name());

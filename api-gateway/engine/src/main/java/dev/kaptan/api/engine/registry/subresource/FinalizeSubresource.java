@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.UpdateFunction;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.registry.write.WriteResult;
@@ -35,9 +35,9 @@ public final class FinalizeSubresource {
 
     public ApiResponse serve(ServedResource namespaces, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiate(namespaces.kind(), request);
-        ObjectNode body = RequestBodies.object(namespaces.kind(), request).object();
+        ObjectNode body = RequestBodyDecoder.object(namespaces.kind(), request).object();
         WriteTarget target = WriteTarget.of(namespaces, request);
-        RequestBodies.alignName(body, target);
+        RequestBodyDecoder.alignName(body, target);
         WriteResult updated =
                 pipeline.write(
                         target,

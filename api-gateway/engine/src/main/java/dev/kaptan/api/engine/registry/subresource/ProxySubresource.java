@@ -28,11 +28,11 @@ public final class ProxySubresource {
     private static final String NOT_ALLOWED = "address not allowed";
 
     private final ServedResources resources;
-    private final ServiceProxyEndpoints endpoints;
+    private final ServiceProxyEndpointPicker endpoints;
 
     public ProxySubresource(ServedResources resources) {
         this.resources = resources;
-        this.endpoints = new ServiceProxyEndpoints(resources);
+        this.endpoints = new ServiceProxyEndpointPicker(resources);
     }
 
     public ApiResponse serve(ServedResource resource, ApiRequest request) {

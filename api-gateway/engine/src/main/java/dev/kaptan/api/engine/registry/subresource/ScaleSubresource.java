@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.registry.write.Patch;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.ServerSideApplyHandler;
 import dev.kaptan.api.engine.registry.write.UpdateFunction;
 import dev.kaptan.api.engine.registry.write.WritePipeline;
@@ -79,13 +79,13 @@ public final class ScaleSubresource {
     }
 
     private WriteResult replace(WriteTarget target, ScaleView view, ApiRequest request) {
-        DecodedObject desired = RequestBodies.object(scaleKind, request);
+        DecodedObject desired = RequestBodyDecoder.object(scaleKind, request);
         return change(target, view, old -> desired);
     }
 
     private WriteResult patch(WriteTarget target, ScaleView view, ApiRequest request) {
         Patch patch = Patch.of(target.resource().kind(), request);
-        var validation = RequestBodies.validation(request);
+        var validation = RequestBodyDecoder.validation(request);
         return change(
                 target,
                 view,
@@ -101,10 +101,10 @@ public final class ScaleSubresource {
      * against its field managers.
      */
     private WriteResult apply(ServedResource resource, ScaleView view, ApiRequest request) {
-        var form =
+        var applyConversion =
                 new ServerSideApplyHandler.ApplyConversion(
                         scaleKind, scale -> configuration(resource.kind(), view, scale), view);
-        return applying.apply(resource, request, WriteScope.MAIN, form);
+        return applying.apply(resource, request, WriteScope.MAIN, applyConversion);
     }
 
     private ObjectNode configuration(Kind kind, ScaleView view, ObjectNode scale) {
@@ -146,8 +146,8 @@ public final class ScaleSubresource {
 
     private static ObjectNode scaled(
             WriteTarget target, ScaleView view, ObjectNode old, ObjectNode scale) {
-        RequestBodies.alignNamespace(scale, target);
-        RequestBodies.alignName(scale, target);
+        RequestBodyDecoder.alignNamespace(scale, target);
+        RequestBodyDecoder.alignName(scale, target);
         ObjectNode scaled = old.deepCopy();
         ScaleView.copyPreconditions(scale, scaled);
         view.copyReplicas(scale, scaled);

@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.registry.subresource;
 import dev.kaptan.api.engine.admission.AdmissionChain;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.status.ApiException;
@@ -27,7 +27,7 @@ record SubresourceCreateAdmission(AdmissionChain admission) {
      */
     List<String> admit(WriteTarget target, DecodedObject body, Consumer<ObjectNode> preparation) {
         ObjectNode object = body.object();
-        RequestBodies.alignNamespace(object, target);
+        RequestBodyDecoder.alignNamespace(object, target);
         try (var effects = new WriteSideEffects()) {
             effects.warn(body.warnings());
             var creation = target.admission(Operation.CREATE, object, null, effects);

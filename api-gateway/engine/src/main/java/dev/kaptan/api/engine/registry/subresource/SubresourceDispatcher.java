@@ -16,7 +16,7 @@ public record SubresourceDispatcher(
         FinalizeSubresource finalizing,
         TokenSubresource token,
         ConnectAdmission connections,
-        PodStreams streams,
+        PodStreamResolver streams,
         ProxySubresource proxy) {
 
     /** Serves a request whose subresource and verb the kind is known to support. */

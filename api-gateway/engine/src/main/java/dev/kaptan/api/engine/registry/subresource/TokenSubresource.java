@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.registry.subresource;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.authentication.token.ServiceAccountTokens;
+import dev.kaptan.api.engine.authentication.token.ServiceAccountTokenService;
 import dev.kaptan.api.engine.authentication.token.TokenClaims;
 import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
 import dev.kaptan.api.engine.endpoints.output.OutputFormat;
@@ -11,10 +11,10 @@ import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
-import dev.kaptan.api.engine.registry.write.RequestBodies;
+import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
@@ -41,14 +41,14 @@ public final class TokenSubresource {
 
     private final ServedResources resources;
     private final Kind requestKind;
-    private final ServiceAccountTokens tokens;
+    private final ServiceAccountTokenService tokens;
     private final SubresourceCreateAdmission admission;
     private final Clock clock;
     private final RandomGenerator random;
 
     public TokenSubresource(
             ServedResources resources,
-            ServiceAccountTokens tokens,
+            ServiceAccountTokenService tokens,
             AdmissionChain admission,
             Clock clock,
             RandomGenerator random) {
@@ -66,7 +66,7 @@ public final class TokenSubresource {
         OutputFormat format = OutputFormat.negotiateObject(request);
         var info = request.info();
         ObjectNode account = require(serviceAccounts, info.namespace(), info.name());
-        DecodedObject decoded = RequestBodies.object(requestKind, request);
+        DecodedObject decoded = RequestBodyDecoder.object(requestKind, request);
         ObjectNode body = decoded.object();
         WriteTarget target = WriteTarget.of(serviceAccounts, request);
         applyDefaults(body);
@@ -113,7 +113,7 @@ public final class TokenSubresource {
         JsonNode bound = Json.at(body, "spec", "boundObjectRef");
         BoundObjects to = bound(account, bound);
         return new TokenClaims(
-                Uids.next(random),
+                UidGenerator.next(random),
                 tokens.issuer(),
                 audiences,
                 now,

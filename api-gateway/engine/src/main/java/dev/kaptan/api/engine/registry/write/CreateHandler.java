@@ -23,8 +23,8 @@ public final class CreateHandler {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
         var kind = resource.kind();
         WriteTarget target = WriteTarget.of(resource, request);
-        var decoded = RequestBodies.object(kind, request);
-        RequestBodies.alignNamespace(decoded.object(), target);
+        var decoded = RequestBodyDecoder.object(kind, request);
+        RequestBodyDecoder.alignNamespace(decoded.object(), target);
         WriteResult created = pipeline.create(target, decoded.object());
         var warnings = new ArrayList<>(decoded.warnings());
         warnings.addAll(created.warnings());

@@ -19,10 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DeleteCollectionHandler {
 
-    private final ObjectDeletion deletion;
+    private final ObjectDeleter deletion;
     private final ResponseEncoder encoder;
 
-    public DeleteCollectionHandler(ObjectDeletion deletion, ResponseEncoder encoder) {
+    public DeleteCollectionHandler(ObjectDeleter deletion, ResponseEncoder encoder) {
         this.deletion = deletion;
         this.encoder = encoder;
     }

@@ -5,7 +5,7 @@ import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.ObjectDeletion.DeletionResult;
+import dev.kaptan.api.engine.registry.write.ObjectDeleter.DeletionResult;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.status.Status;
 
@@ -16,10 +16,10 @@ import java.util.List;
 /** Serves delete requests for a single object. */
 public final class DeleteHandler {
 
-    private final ObjectDeletion deletion;
+    private final ObjectDeleter deletion;
     private final ResponseEncoder encoder;
 
-    public DeleteHandler(ObjectDeletion deletion, ResponseEncoder encoder) {
+    public DeleteHandler(ObjectDeleter deletion, ResponseEncoder encoder) {
         this.deletion = deletion;
         this.encoder = encoder;
     }

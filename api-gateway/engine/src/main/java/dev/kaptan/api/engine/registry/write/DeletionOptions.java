@@ -129,7 +129,7 @@ public record DeletionOptions(
 
     private static JsonNode parse(ApiRequest request, byte[] body) {
         try {
-            return switch (RequestBodies.format(request.contentType())) {
+            return switch (RequestBodyDecoder.format(request.contentType())) {
                 case JSON -> Json.parse(body);
                 case YAML -> Yaml.parse(body);
                 case PROTOBUF -> ProtobufDecoder.read(DEFINITION, body);
@@ -217,10 +217,10 @@ public record DeletionOptions(
         if (propagation != null) {
             return propagation;
         }
-        if (finalizers.contains(ObjectDeletion.ORPHAN)) {
+        if (finalizers.contains(ObjectDeleter.ORPHAN)) {
             return PropagationPolicy.ORPHAN;
         }
-        return finalizers.contains(ObjectDeletion.FOREGROUND)
+        return finalizers.contains(ObjectDeleter.FOREGROUND)
                 ? PropagationPolicy.FOREGROUND
                 : otherwise;
     }

@@ -43,7 +43,7 @@ public sealed interface Patch {
      * @throws ApiException UnsupportedMediaType for other types; BadRequest for invalid JSON
      */
     static Patch of(Kind kind, ApiRequest request) {
-        String type = RequestBodies.mediaType(request.contentType());
+        String type = RequestBodyDecoder.mediaType(request.contentType());
         List<String> accepted = accepted(kind);
         if (!accepted.contains(type)) {
             throw ApiException.unsupportedMediaType(accepted);

@@ -44,7 +44,7 @@ public final class PatchHandler {
         }
         WriteTarget target = WriteTarget.of(resource, request);
         Patch patch = Patch.of(resource.kind(), request);
-        var validation = RequestBodies.validation(request);
+        var validation = RequestBodyDecoder.validation(request);
         Set<String> warnings = new LinkedHashSet<>();
         WriteResult result =
                 pipeline.write(
@@ -71,7 +71,7 @@ public final class PatchHandler {
         var checked = ObjectDecoder.check(kind, result, validation);
         warnings.addAll(checked.warnings());
         ObjectNode object = checked.object();
-        RequestBodies.alignNamespace(object, target);
+        RequestBodyDecoder.alignNamespace(object, target);
         if (!MetadataFields.name(object).equals(target.name())) {
             throw ApiException.badRequest(
                     "the name of the object (%s) does not match the name on the URL (%s)"

@@ -46,6 +46,6 @@ record PendingWrite(
 
     /** Returns whether this write removes the last thing that blocks a pending deletion. */
     boolean finishesDeletion() {
-        return old != null && !target.dryRun() && Finalization.isComplete(kind(), object);
+        return old != null && !target.dryRun() && FinalizationChecks.isComplete(kind(), object);
     }
 }

@@ -47,7 +47,7 @@ public final class ServerSideApplyHandler {
     }
 
     public static boolean isApplyRequest(ApiRequest request) {
-        return RequestBodies.mediaType(request.contentType()).equals(MEDIA_TYPE);
+        return RequestBodyDecoder.mediaType(request.contentType()).equals(MEDIA_TYPE);
     }
 
     ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope writeScope) {
@@ -75,7 +75,7 @@ public final class ServerSideApplyHandler {
             ApplyConversion applyConversion) {
         requireManager(request);
         WriteTarget target = WriteTarget.of(resource, request);
-        FieldValidation validation = RequestBodies.validation(request);
+        FieldValidation validation = RequestBodyDecoder.validation(request);
         Yaml.ParsedYaml document = parse(request);
         ObjectNode config =
                 applyConversion
@@ -122,8 +122,8 @@ public final class ServerSideApplyHandler {
                     "the name of the object (%s based on URL) was undeterminable: name must be provided"
                             .formatted(target.name()));
         }
-        RequestBodies.alignName(config, target);
-        RequestBodies.alignNamespace(config, target);
+        RequestBodyDecoder.alignName(config, target);
+        RequestBodyDecoder.alignNamespace(config, target);
         if (Json.at(config, "metadata").hasNonNull("managedFields")) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }

@@ -6,7 +6,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.engine.storage.object.StoredJson;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -27,10 +27,10 @@ public final class UpdateHandler {
     public ApiResponse serve(ServedResource resource, ApiRequest request, WriteScope writeScope) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
         WriteTarget target = WriteTarget.of(resource, request);
-        DecodedObject decoded = RequestBodies.object(resource.kind(), request);
+        DecodedObject decoded = RequestBodyDecoder.object(resource.kind(), request);
         ObjectNode body = decoded.object();
-        RequestBodies.alignNamespace(body, target);
-        RequestBodies.alignName(body, target);
+        RequestBodyDecoder.alignNamespace(body, target);
+        RequestBodyDecoder.alignName(body, target);
         boolean creates = writeScope == WriteScope.MAIN && mayCreate(resource, body);
         WriteResult result =
                 pipeline.write(
@@ -53,7 +53,7 @@ public final class UpdateHandler {
      */
     private static boolean mayCreate(ServedResource resource, ObjectNode body) {
         return resource.kind().strategy().allowsCreateOnUpdate()
-                && StoredJson.revisionOf(body) == 0
+                && StoredJsonCodec.revisionOf(body) == 0
                 && MetadataFields.uid(body).isEmpty();
     }
 }

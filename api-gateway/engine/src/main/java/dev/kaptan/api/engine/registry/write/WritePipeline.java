@@ -39,7 +39,7 @@ public final class WritePipeline {
     public WritePipeline(
             PermissionChecker permissions,
             AdmissionChain admission,
-            Allocator allocator,
+            IpAndPortAllocator allocator,
             Clock clock,
             RandomGenerator random) {
         this.permissions = permissions;
@@ -59,7 +59,7 @@ public final class WritePipeline {
             throw ApiException.badRequest(
                     "resourceVersion should not be set on objects to be created");
         }
-        SystemMetadata.wipe(object);
+        SystemMetadataGuard.wipe(object);
         WriteTarget target = collectionTarget.named(MetadataFields.name(object));
         boolean generated =
                 target.name().isEmpty()
@@ -150,8 +150,8 @@ public final class WritePipeline {
                     case ConditionalWriteResult.Done(StoredObject stored) -> {
                         // A no-op write skips the compare-and-set, so check that the cached object
                         // was not stale.
-                        boolean sure = newest || stored.revision() != revision(old);
-                        StoredObject now = sure ? old : target.resource().read(target.key());
+                        boolean isCurrent = newest || stored.revision() != revision(old);
+                        StoredObject now = isCurrent ? old : target.resource().read(target.key());
                         if (revision(now) == revision(old)) {
                             return new WriteResult(stored, old == null, effects.warnings());
                         }
@@ -185,9 +185,9 @@ public final class WritePipeline {
                 throw target.notFound();
             }
             permissions.require(target.user(), target.access("create"));
-            SystemMetadata.wipe(object);
+            SystemMetadataGuard.wipe(object);
         } else {
-            SystemMetadata.preserve(target, object, old);
+            SystemMetadataGuard.preserve(target, object, old);
         }
         return steps.run(
                 new PendingWrite(

@@ -8,7 +8,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.engine.storage.object.Uids;
+import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.ObjectValidation;
@@ -33,11 +33,15 @@ import java.util.random.RandomGenerator;
 final class WriteSteps {
 
     private final AdmissionChain admission;
-    private final Allocator allocator;
+    private final IpAndPortAllocator allocator;
     private final Clock clock;
     private final RandomGenerator random;
 
-    WriteSteps(AdmissionChain admission, Allocator allocator, Clock clock, RandomGenerator random) {
+    WriteSteps(
+            AdmissionChain admission,
+            IpAndPortAllocator allocator,
+            Clock clock,
+            RandomGenerator random) {
         this.admission = admission;
         this.allocator = allocator;
         this.clock = clock;
@@ -103,14 +107,14 @@ final class WriteSteps {
 
     private PendingWrite identify(PendingWrite pendingWrite) {
         ObjectNode metadata = MetadataFields.of(pendingWrite.object());
-        metadata.put("uid", Uids.next(random));
+        metadata.put("uid", UidGenerator.next(random));
         metadata.put("creationTimestamp", MetadataFields.format(clock.instant()));
         String prefix = metadata.path("generateName").asString("");
         if (MetadataFields.name(pendingWrite.object()).isEmpty()) {
             if (!prefix.isEmpty()) {
                 metadata.put("name", NameGenerator.generate(prefix, random));
             } else if (pendingWrite.kind().strategy().generatesMissingName()) {
-                metadata.put("name", Uids.next(random));
+                metadata.put("name", UidGenerator.next(random));
             }
         }
         return pendingWrite.named(MetadataFields.name(pendingWrite.object()));

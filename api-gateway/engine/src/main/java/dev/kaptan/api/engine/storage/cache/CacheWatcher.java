@@ -22,7 +22,7 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** An event that is encoded on first use. */
     public interface LazyFrame {
-        byte[] frame(WatchEventEncoder form);
+        byte[] frame(WatchEventEncoder encoder);
     }
 
     private record QueuedEvent(WatchEventType type, CacheEvent event) {}
@@ -122,7 +122,7 @@ public final class CacheWatcher implements AutoCloseable {
             return null;
         }
         next.event().release();
-        return new DeliveredEvent(next.type(), form -> next.event().frame(next.type(), form));
+        return new DeliveredEvent(next.type(), encoder -> next.event().frame(next.type(), encoder));
     }
 
     /** Ends the watch if its next event is at or before this revision. */

@@ -58,7 +58,7 @@ final class StoreReflector implements AutoCloseable {
     }
 
     void start() {
-        BlockingIoThreads.builder().name("feed " + prefix).start(this::connect);
+        BlockingIoThreads.builder().name("reflector " + prefix).start(this::connect);
     }
 
     /** Returns the number of list pages read from the store so far. */
@@ -176,7 +176,7 @@ final class StoreReflector implements AutoCloseable {
             if (cause.reason() == StoreException.Reason.COMPACTED) {
                 listed = false;
             }
-            BlockingIoThreads.builder().name("feed " + prefix).start(this::reconnect);
+            BlockingIoThreads.builder().name("reflector " + prefix).start(this::reconnect);
         }
 
         private void reconnect() {

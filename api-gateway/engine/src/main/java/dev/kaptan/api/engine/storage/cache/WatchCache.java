@@ -39,7 +39,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     private final KeyValueStore store;
-    private final RevisionBarrier barrier;
+    private final StoreRevisionReader barrier;
     private final EntryDecoder decoder;
     private final StoreReflector feed;
     private final LongSupplier nanoClock;
@@ -67,7 +67,7 @@ public final class WatchCache implements AutoCloseable {
 
     private WatchCache(
             KeyValueStore store,
-            RevisionBarrier barrier,
+            StoreRevisionReader barrier,
             EventMemoryBudget memory,
             String prefix,
             EntryDecoder decoder,
@@ -84,7 +84,7 @@ public final class WatchCache implements AutoCloseable {
     /** Creates a cache and starts filling it. */
     public static WatchCache start(
             KeyValueStore store,
-            RevisionBarrier barrier,
+            StoreRevisionReader barrier,
             EventMemoryBudget memory,
             String prefix,
             EntryDecoder decoder) {
@@ -93,7 +93,7 @@ public final class WatchCache implements AutoCloseable {
 
     static WatchCache start(
             KeyValueStore store,
-            RevisionBarrier barrier,
+            StoreRevisionReader barrier,
             EventMemoryBudget memory,
             String prefix,
             EntryDecoder decoder,

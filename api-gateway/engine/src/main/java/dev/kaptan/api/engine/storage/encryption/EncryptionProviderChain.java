@@ -66,8 +66,8 @@ record EncryptionProviderChain(
         try {
             open(writer, storageKey, stored);
             return writer.isStale(stored, writer.prefix().length());
-        } catch (StoreException away) {
-            throw away;
+        } catch (StoreException unavailable) {
+            throw unavailable;
         } catch (GeneralSecurityException | RuntimeException e) {
             return true;
         }
@@ -91,8 +91,8 @@ record EncryptionProviderChain(
             if (startsWith(stored, key.prefix())) {
                 try {
                     return open(key, storageKey, stored);
-                } catch (StoreException away) {
-                    throw away; // decryption may succeed later
+                } catch (StoreException unavailable) {
+                    throw unavailable; // decryption may succeed later
                 } catch (LostKeyException e) {
                     throw unreadable(storageKey, String.valueOf(e.getMessage()), e);
                 } catch (GeneralSecurityException | RuntimeException e) {

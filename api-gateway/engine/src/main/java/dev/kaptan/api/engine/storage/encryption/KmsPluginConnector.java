@@ -10,7 +10,7 @@ public interface KmsPluginConnector {
     /**
      * Returns placeholder keys, for callers that read a configuration without using its plugins.
      */
-    KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new UnreachableKmsKey(name);
+    KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new PlaceholderKmsKey(name);
 
     /**
      * Returns the key of a plugin, which need not be running yet. Equal settings yield equal keys.

@@ -27,7 +27,7 @@ public final class StorageReencryptor {
     private static final int PAGE_SIZE = 500;
 
     private final KeyValueStore store;
-    private final ReloadingEncryptionConfig values;
+    private final ReloadingEncryptionConfig encryptionConfig;
     private final Map<String, String> resourcesByPath = new HashMap<>();
 
     /**
@@ -41,9 +41,9 @@ public final class StorageReencryptor {
         }
     }
 
-    public StorageReencryptor(KeyValueStore store, ReloadingEncryptionConfig values) {
+    public StorageReencryptor(KeyValueStore store, ReloadingEncryptionConfig encryptionConfig) {
         this.store = store;
-        this.values = values;
+        this.encryptionConfig = encryptionConfig;
         for (Kind kind : BuiltInKinds.kinds().all()) {
             // Skip Events: they expire soon, and rewriting them would remove their TTL.
             if (!kind.storagePath().isEmpty() && !kind.kind().equals("Event")) {
@@ -97,7 +97,7 @@ public final class StorageReencryptor {
             String resource = resource(entry.key());
             if (resource != null
                     && EncryptionConfigEditor.keyNameOf(entry.value()) == null
-                    && values.isStale(resource, entry.key(), entry.value())) {
+                    && encryptionConfig.isStale(resource, entry.key(), entry.value())) {
                 plain.incrementAndGet();
             }
         });
@@ -119,9 +119,9 @@ public final class StorageReencryptor {
         Entry entry = found;
         while (resource != null
                 && entry != null
-                && values.isStale(resource, entry.key(), entry.value())) {
-            byte[] plain = values.open(resource, entry.key(), entry.value());
-            byte[] sealed = values.seal(resource, entry.key(), plain);
+                && encryptionConfig.isStale(resource, entry.key(), entry.value())) {
+            byte[] plain = encryptionConfig.open(resource, entry.key(), entry.value());
+            byte[] sealed = encryptionConfig.seal(resource, entry.key(), plain);
             switch (store.put(entry.key(), sealed, entry.modRevision())) {
                 case WriteOutcome.Done done -> {
                     return true;

@@ -60,7 +60,7 @@ class HealthEndpointsTest {
     }
 
     private Document serve(String endpoint, String excluded, String... cold) {
-        var checks = new HealthChecks(store, values, () -> List.of(cold));
+        var checks = new HealthCheckRunner(store, values, () -> List.of(cold));
         var query = new QueryParameters(Map.of("exclude", List.of(excluded)));
         return new HealthEndpoints(checks).serve(endpoint, "", query);
     }

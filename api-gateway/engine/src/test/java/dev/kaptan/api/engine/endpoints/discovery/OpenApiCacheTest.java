@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
-import dev.kaptan.api.engine.extension.crd.ComputedKinds;
+import dev.kaptan.api.engine.extension.crd.VirtualKindFactory;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.Kinds;
-import dev.kaptan.cel.CustomResourceRules;
+import dev.kaptan.cel.CelValidationRuleCompiler;
 
 import org.junit.jupiter.api.Test;
 
@@ -62,13 +62,13 @@ class OpenApiCacheTest {
                         .put("kind", name)
                         .put("listKind", name + "List")
                         .put("plural", name.toLowerCase(Locale.ROOT) + "s");
-        return ComputedKinds.of(
+        return VirtualKindFactory.of(
                 group,
                 "v1",
                 names,
                 true,
                 (ObjectNode) Json.parse(schema),
-                new CustomResourceRules());
+                new CelValidationRuleCompiler());
     }
 
     private static byte[] bytes(Content content) throws IOException {

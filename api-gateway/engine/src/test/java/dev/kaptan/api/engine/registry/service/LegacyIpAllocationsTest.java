@@ -34,8 +34,8 @@ class LegacyIpAllocationsTest {
     }
 
     private final MutableClock mutableClock = new MutableClock();
-    private final KeyValueAllocations claims =
-            new KeyValueAllocations(
+    private final KeyValueAllocationStore claims =
+            new KeyValueAllocationStore(
                     new InMemoryKeyValueStore(mutableClock), "/claims/", mutableClock);
 
     @Test

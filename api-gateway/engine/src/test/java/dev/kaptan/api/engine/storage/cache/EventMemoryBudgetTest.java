@@ -27,7 +27,7 @@ class EventMemoryBudgetTest {
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
     private final EventMemoryBudget memory = new EventMemoryBudget(TOTAL_BYTES);
-    private final RevisionBarrier barrier = new RevisionBarrier(store);
+    private final StoreRevisionReader barrier = new StoreRevisionReader(store);
     private final WatchCache flooded = cache("/flooded/");
     private final WatchCache quiet = cache("/quiet/");
 

@@ -123,7 +123,7 @@ class InitialListTest {
         var slow = slow(nanosForAPage);
         return WatchCache.start(
                 slow,
-                new RevisionBarrier(slow),
+                new StoreRevisionReader(slow),
                 new EventMemoryBudget(1 << 20),
                 PREFIX,
                 entry ->

@@ -38,7 +38,7 @@ class WatchCacheTest {
     private static final SelectableFieldIndex FIELDS = new SelectableFieldIndex(List.of(KIND));
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
-    private final RevisionBarrier barrier = new RevisionBarrier(store);
+    private final StoreRevisionReader barrier = new StoreRevisionReader(store);
     private final EventMemoryBudget memory = new EventMemoryBudget(64 << 20);
     private final WatchCache cache = WatchCache.start(store, barrier, memory, PREFIX, this::decode);
 
@@ -320,7 +320,8 @@ class WatchCacheTest {
     void acceptsEventsThatArriveAfterTheirProgressNotification() throws Exception {
         var hasty = new EarlyProgressStore(store);
         var behind =
-                WatchCache.start(hasty, new RevisionBarrier(hasty), memory, PREFIX, this::decode);
+                WatchCache.start(
+                        hasty, new StoreRevisionReader(hasty), memory, PREFIX, this::decode);
         behind.any();
         while (hasty.listener == null) {
             Thread.onSpinWait();

@@ -3,8 +3,8 @@ package dev.kaptan.api.model.builtin.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -96,7 +96,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);
-        StrategySteps.restoreField(request, old, "spec");
+        KindStrategySupport.restoreField(request, old, "spec");
     }
 
     /** A status update can set the certificate but cannot approve or deny the request. */
@@ -129,9 +129,9 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         @Override
         public void prepare(ObjectNode request, ObjectNode old) {
             JsonNode conditions = Json.at(request, "status", "conditions");
-            StrategySteps.restoreField(request, old, "spec");
-            StrategySteps.restoreField(request, old, "metadata");
-            StrategySteps.restoreField(request, old, "status");
+            KindStrategySupport.restoreField(request, old, "spec");
+            KindStrategySupport.restoreField(request, old, "metadata");
+            KindStrategySupport.restoreField(request, old, "status");
             ObjectNode status = Json.ensureObject(request, "status");
             status.remove("conditions");
             if (!conditions.isMissingNode()) {

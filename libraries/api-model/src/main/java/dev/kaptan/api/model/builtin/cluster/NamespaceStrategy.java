@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 
 import tools.jackson.databind.JsonNode;
@@ -47,13 +47,13 @@ public final class NamespaceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode namespace, ObjectNode old) {
-        StrategySteps.restoreField(namespace, old, "spec");
-        StrategySteps.restoreField(namespace, old, "status");
+        KindStrategySupport.restoreField(namespace, old, "spec");
+        KindStrategySupport.restoreField(namespace, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode namespace, ObjectNode old) {
-        StrategySteps.restoreField(namespace, old, "spec");
+        KindStrategySupport.restoreField(namespace, old, "spec");
         Json.ensureObject(namespace, "status");
     }
 

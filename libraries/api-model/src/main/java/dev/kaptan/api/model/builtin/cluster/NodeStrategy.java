@@ -3,7 +3,7 @@ package dev.kaptan.api.model.builtin.cluster;
 import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -36,12 +36,12 @@ public final class NodeStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode node, ObjectNode old) {
-        StrategySteps.restoreField(node, old, "status");
+        KindStrategySupport.restoreField(node, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode node, ObjectNode old) {
-        StrategySteps.restoreField(node, old, "spec");
+        KindStrategySupport.restoreField(node, old, "spec");
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -26,8 +26,9 @@ public final class ApiServiceStrategy extends StatusStrategy {
     private static final List<String> STATUSES = List.of("True", "False", "Unknown");
 
     /** The condition of every APIService without a Service. */
-    public static final CrdCondition LOCAL =
-            new CrdCondition("Available", true, "Local", "Local APIServices are always available");
+    public static final JsonStatusCondition LOCAL =
+            new JsonStatusCondition(
+                    "Available", true, "Local", "Local APIServices are always available");
 
     @Override
     public void prepareForCreate(ObjectNode apiService) {
@@ -40,9 +41,9 @@ public final class ApiServiceStrategy extends StatusStrategy {
 
     @Override
     public void prepareForStatusUpdate(ObjectNode apiService, ObjectNode old) {
-        StrategySteps.restoreField(apiService, old, "spec");
+        KindStrategySupport.restoreField(apiService, old, "spec");
         for (String field : List.of("labels", "annotations", "finalizers", "ownerReferences")) {
-            StrategySteps.restoreMetadataField(apiService, old, field);
+            KindStrategySupport.restoreMetadataField(apiService, old, field);
         }
     }
 

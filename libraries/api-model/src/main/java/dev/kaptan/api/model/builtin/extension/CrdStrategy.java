@@ -2,8 +2,8 @@ package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ public final class CrdStrategy extends SpecStatusStrategy {
     /** Restores only the spec, because finalizers are removed through status updates. */
     @Override
     public void prepareForStatusUpdate(ObjectNode crd, ObjectNode old) {
-        StrategySteps.restoreField(crd, old, "spec");
+        KindStrategySupport.restoreField(crd, old, "spec");
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class CrdStrategy extends SpecStatusStrategy {
      */
     @Override
     public void prepareForDeletion(ObjectNode crd, ObjectNode old, Instant now) {
-        StrategySteps.restoreMetadataField(crd, old, "generation");
+        KindStrategySupport.restoreMetadataField(crd, old, "generation");
         ObjectNode metadata = Json.ensureObject(crd, "metadata");
         ArrayNode finalizers =
                 metadata.get("finalizers") instanceof ArrayNode known
@@ -92,8 +92,8 @@ public final class CrdStrategy extends SpecStatusStrategy {
         if (finalizers.valueStream().map(JsonNode::asString).noneMatch(CLEANUP_FINALIZER::equals)) {
             finalizers.add(CLEANUP_FINALIZER);
         }
-        new CrdCondition(
-                        CrdCondition.TERMINATING,
+        new JsonStatusCondition(
+                        JsonStatusCondition.TERMINATING,
                         true,
                         "InstanceDeletionPending",
                         "CustomResourceDefinition marked for deletion; CustomResource deletion will"

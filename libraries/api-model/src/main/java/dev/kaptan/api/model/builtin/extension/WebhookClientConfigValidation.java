@@ -88,8 +88,8 @@ final class WebhookClientConfigValidation {
                 errors.invalid(path, text, segment + " may not be empty");
                 continue;
             }
-            for (String objection : NameValidation.dnsSubdomain(segments[i])) {
-                errors.invalid(path, text, segment + ": " + objection);
+            for (String errorMessage : NameValidation.dnsSubdomain(segments[i])) {
+                errors.invalid(path, text, segment + ": " + errorMessage);
             }
         }
     }

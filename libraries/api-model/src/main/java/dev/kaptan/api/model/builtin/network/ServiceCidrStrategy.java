@@ -36,9 +36,9 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
         }
         for (int i = 0; i < Math.min(cidrs.size(), 2); i++) {
             String cidr = cidrs.get(i).asString("");
-            String objection = cidrError(cidr);
-            if (!objection.isEmpty()) {
-                errors.invalid(PATH + "[" + i + "]", cidr, objection);
+            String errorMessage = cidrError(cidr);
+            if (!errorMessage.isEmpty()) {
+                errors.invalid(PATH + "[" + i + "]", cidr, errorMessage);
             }
         }
         return errors.causes();

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -29,7 +29,7 @@ final class EphemeralContainersStrategy implements SubresourceStrategy {
         if (!containers.isEmpty()) {
             spec.set(LIST, containers);
         }
-        StrategySteps.bumpGenerationIfChanged(pod, old);
+        KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -34,7 +34,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
                 }
             }
         }
-        StrategySteps.bumpGenerationIfChanged(pod, old);
+        KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
 
     private static boolean isSidecar(ObjectNode container) {
@@ -47,7 +47,7 @@ final class PodResizeStrategy implements SubresourceStrategy {
                 .findFirst()
                 .ifPresent(each ->
                         RESIZED.forEach(
-                                field -> StrategySteps.restoreField(container, each, field)));
+                                field -> KindStrategySupport.restoreField(container, each, field)));
     }
 
     @Override

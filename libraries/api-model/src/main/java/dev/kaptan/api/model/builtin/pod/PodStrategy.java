@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -24,7 +24,7 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode pod) {
-        StrategySteps.initGeneration(pod);
+        KindStrategySupport.initGeneration(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending").put("qosClass", PodQos.of(pod).apiName());
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
@@ -39,15 +39,15 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
-        StrategySteps.restoreField(pod, old, "status");
-        StrategySteps.bumpGenerationIfChanged(pod, old);
+        KindStrategySupport.restoreField(pod, old, "status");
+        KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode pod, ObjectNode old) {
-        StrategySteps.restoreField(pod, old, "spec");
-        StrategySteps.restoreMetadataField(pod, old, "ownerReferences");
-        StrategySteps.restoreMetadataField(pod, old, "generation");
+        KindStrategySupport.restoreField(pod, old, "spec");
+        KindStrategySupport.restoreMetadataField(pod, old, "ownerReferences");
+        KindStrategySupport.restoreMetadataField(pod, old, "generation");
         ObjectNode status = Json.ensureObject(pod, "status");
         if (!status.has("qosClass") && Json.at(old, "status").has("qosClass")) {
             status.set("qosClass", Json.at(old, "status", "qosClass"));

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.ObjectValidation;
-import dev.kaptan.api.model.kind.StrategySteps;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -43,9 +43,9 @@ final class PodSubresourceStrategies {
     /** Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion. */
     static void resetToOld(ObjectNode pod, ObjectNode old) {
         var version = pod.path("metadata").path("resourceVersion").deepCopy();
-        StrategySteps.restoreField(pod, old, "metadata");
-        StrategySteps.restoreField(pod, old, "spec");
-        StrategySteps.restoreField(pod, old, "status");
+        KindStrategySupport.restoreField(pod, old, "metadata");
+        KindStrategySupport.restoreField(pod, old, "spec");
+        KindStrategySupport.restoreField(pod, old, "status");
         if (version.isString() && pod.get("metadata") instanceof ObjectNode metadata) {
             metadata.set("resourceVersion", version);
         }

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -21,12 +21,12 @@ public final class PodTemplateStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        StrategySteps.initGeneration(object);
+        KindStrategySupport.initGeneration(object);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        StrategySteps.bumpGenerationIfChanged(object, old);
+        KindStrategySupport.bumpGenerationIfChanged(object, old);
     }
 
     @Override

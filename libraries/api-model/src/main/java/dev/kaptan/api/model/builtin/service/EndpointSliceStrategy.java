@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -22,12 +22,12 @@ public final class EndpointSliceStrategy implements KindStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode slice) {
-        StrategySteps.initGeneration(slice);
+        KindStrategySupport.initGeneration(slice);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode slice, ObjectNode old) {
-        StrategySteps.bumpGenerationIfChanged(slice, old);
+        KindStrategySupport.bumpGenerationIfChanged(slice, old);
     }
 
     @Override
@@ -41,7 +41,7 @@ public final class EndpointSliceStrategy implements KindStrategy {
         if (endpoints.size() > MAX_ENDPOINTS) {
             errors.invalid("endpoints", endpoints.size(), "must have at most 1000 items");
         }
-        boolean ofServers = ApiServerEndpoints.matches(slice);
+        boolean ofServers = ApiServerEndpointsMatcher.matches(slice);
         for (int i = 0; i < endpoints.size(); i++) {
             String path = "endpoints[" + i + "].addresses";
             JsonNode addresses = endpoints.get(i).path("addresses");

@@ -27,7 +27,7 @@ public final class EndpointsStrategy implements KindStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode endpoints) {
         var errors = new FieldErrors();
-        boolean apiServerEndpoints = ApiServerEndpoints.matches(endpoints);
+        boolean apiServerEndpoints = ApiServerEndpointsMatcher.matches(endpoints);
         List<ObjectNode> subsets = Json.objectsAt(endpoints, "subsets");
         for (int i = 0; i < subsets.size(); i++) {
             validateSubset(subsets.get(i), "subsets[" + i + "]", apiServerEndpoints, errors);

@@ -2,7 +2,7 @@ package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
-import dev.kaptan.api.model.kind.StrategySteps;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -31,7 +31,7 @@ public final class ServiceStrategy implements KindStrategy {
             }
         }
         defaultTrafficPolicies(spec);
-        ServiceLoadBalancerStatus.applyDefaults(service);
+        LoadBalancerStatusRules.applyDefaults(service);
     }
 
     private static void defaultTargetPort(ObjectNode port) {
@@ -68,12 +68,12 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode service, ObjectNode old) {
-        StrategySteps.restoreField(service, old, "status");
+        KindStrategySupport.restoreField(service, old, "status");
         ObjectNode before = Json.objectAt(old, "spec");
         if (service.get("spec") instanceof ObjectNode spec && before != null) {
-            AllocatedServiceFields.carryOver(spec, before.deepCopy());
-            ServiceTypeChange.dropFields(spec, before);
-            if (!ServiceTypeChange.isLoadBalancer(spec)
+            AllocatedFieldPreserver.carryOver(spec, before.deepCopy());
+            TypeDependentFieldPruner.dropFields(spec, before);
+            if (!TypeDependentFieldPruner.isLoadBalancer(spec)
                     && service.get("status") instanceof ObjectNode status) {
                 status.putObject("loadBalancer");
             }
@@ -82,7 +82,7 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public void prepareForStatusUpdate(ObjectNode service, ObjectNode old) {
-        StrategySteps.restoreField(service, old, "spec");
+        KindStrategySupport.restoreField(service, old, "spec");
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode service, ObjectNode old) {
-        return ServiceLoadBalancerStatus.validate(service);
+        return LoadBalancerStatusRules.validate(service);
     }
 
     @Override

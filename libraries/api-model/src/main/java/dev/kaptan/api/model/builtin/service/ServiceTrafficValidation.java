@@ -84,9 +84,9 @@ final class ServiceTrafficValidation {
     private static void validateSessionAffinity(JsonNode spec, FieldErrors errors) {
         JsonNode seconds =
                 spec.path("sessionAffinityConfig").path("clientIP").path("timeoutSeconds");
-        boolean sticks = spec.path("sessionAffinity").asString("").equals("ClientIP");
+        boolean clientIpAffinity = spec.path("sessionAffinity").asString("").equals("ClientIP");
         long value = seconds.asLong(1);
-        if (sticks && (value <= 0 || value > MAX_AFFINITY_SECONDS)) {
+        if (clientIpAffinity && (value <= 0 || value > MAX_AFFINITY_SECONDS)) {
             errors.invalid(
                     "spec.sessionAffinityConfig.clientIP.timeoutSeconds",
                     value,

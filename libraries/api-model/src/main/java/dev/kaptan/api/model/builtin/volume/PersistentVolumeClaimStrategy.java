@@ -23,8 +23,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         super.prepareForCreate(claim);
         Json.ensureObject(claim, "status").put("phase", "Pending");
         if (claim.get("spec") instanceof ObjectNode spec) {
-            ClaimDataSources.dropUnknown(spec);
-            ClaimDataSources.align(spec);
+            PvcDataSourceNormalizer.dropUnknown(spec);
+            PvcDataSourceNormalizer.align(spec);
         }
     }
 
@@ -35,9 +35,9 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
             JsonNode before = old.path("spec");
             if (!before.has("dataSource") && !before.has("dataSourceRef")) {
                 // Drop it as on create, so that a client can resubmit its original manifest.
-                ClaimDataSources.dropUnknown(spec);
+                PvcDataSourceNormalizer.dropUnknown(spec);
             }
-            ClaimDataSources.align(spec);
+            PvcDataSourceNormalizer.align(spec);
         }
     }
 
@@ -46,7 +46,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         JsonNode spec = claim.path("spec");
         PersistentVolumeClaimValidation.validateSpec(spec, "spec", errors);
-        ClaimDataSources.validate(spec, errors);
+        PvcDataSourceNormalizer.validate(spec, errors);
         return errors.causes();
     }
 
@@ -83,7 +83,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         ObjectNode spec = Json.object();
         if (claim.get("spec") instanceof ObjectNode all) {
             spec.setAll(all.deepCopy());
-            ClaimDataSources.align(spec);
+            PvcDataSourceNormalizer.align(spec);
         }
         if (Json.text(old, "spec", "volumeName").isEmpty()) {
             spec.remove("volumeName");

@@ -24,8 +24,8 @@ final class JobDefaults {
             spec.put("backoffLimit", counted ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT);
         }
         if (!spec.has("podReplacementPolicy")) {
-            boolean judged = spec.has("podFailurePolicy");
-            spec.put("podReplacementPolicy", judged ? "Failed" : "TerminatingOrFailed");
+            boolean hasFailurePolicy = spec.has("podFailurePolicy");
+            spec.put("podReplacementPolicy", hasFailurePolicy ? "Failed" : "TerminatingOrFailed");
         }
         defaultToFalse(spec, "suspend");
         defaultToFalse(spec, "manualSelector");

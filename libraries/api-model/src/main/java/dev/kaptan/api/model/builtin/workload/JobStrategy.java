@@ -59,13 +59,13 @@ public final class JobStrategy extends SpecStatusStrategy {
     @Override
     public void prepareForCreate(ObjectNode job) {
         super.prepareForCreate(job);
-        JobSelector.generate(job);
+        JobSelectorRules.generate(job);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode job) {
         var errors = new FieldErrors();
-        JobSelector.validate(job, errors);
+        JobSelectorRules.validate(job, errors);
         JobSpecValidation.validate(job.path("spec"), "spec", errors);
         validateHostnames(job, errors);
         return errors.causes();
@@ -91,7 +91,7 @@ public final class JobStrategy extends SpecStatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode job, ObjectNode old) {
         var errors = new FieldErrors();
-        JobSelector.validateUpdate(job, old, errors);
+        JobSelectorRules.validateUpdate(job, old, errors);
         JobSpecValidation.validate(job.path("spec"), "spec", errors);
         validateHostnames(job, errors);
         var fixed = new ArrayList<>(IMMUTABLE);

@@ -81,7 +81,7 @@ public final class ErrorValueFormatter {
     }
 
     private static String number(JsonNode value, int firstPlainExponent) {
-        return GoNumber.isInteger(value)
+        return GoNumberClassifier.isInteger(value)
                 ? Long.toString(value.longValue())
                 : number(value.doubleValue(), firstPlainExponent);
     }

@@ -38,8 +38,8 @@ record NumberConstraints(
     /**
      * @param type the schema's single type, or empty
      */
-    void validate(JsonNode value, String type, String format, ErrorLocation errorLocation) {
-        boolean integer = GoNumber.isInteger(value);
+    void validate(JsonNode value, String type, String format, FieldErrorReporter errorLocation) {
+        boolean integer = GoNumberClassifier.isInteger(value);
         double number = value.doubleValue();
         if (!fits(integer, number, type, format)) {
             errorLocation.composite(rangeMessage("Checked", type, format, errorLocation));
@@ -61,7 +61,11 @@ record NumberConstraints(
     }
 
     private static boolean validateRange(
-            String what, double bound, String type, String format, ErrorLocation errorLocation) {
+            String what,
+            double bound,
+            String type,
+            String format,
+            FieldErrorReporter errorLocation) {
         boolean fits = fits(false, bound, type, format);
         if (!fits) {
             errorLocation.composite(rangeMessage(what, type, format, errorLocation));
@@ -78,7 +82,7 @@ record NumberConstraints(
     }
 
     private static String rangeMessage(
-            String what, String type, String format, ErrorLocation errorLocation) {
+            String what, String type, String format, FieldErrorReporter errorLocation) {
         String shown = format.isEmpty() ? "(default format)" : "with format " + format;
         return "%s value must be of type %s %s in %s"
                 .formatted(what, type, shown, errorLocation.path());
@@ -94,7 +98,7 @@ record NumberConstraints(
             boolean exclusive,
             int sign,
             String than,
-            ErrorLocation errorLocation) {
+            FieldErrorReporter errorLocation) {
         int order =
                 integer
                         ? Long.compare(value.longValue(), (long) bound)
@@ -106,7 +110,8 @@ record NumberConstraints(
         }
     }
 
-    private void validateMultipleOf(JsonNode value, boolean integer, ErrorLocation errorLocation) {
+    private void validateMultipleOf(
+            JsonNode value, boolean integer, FieldErrorReporter errorLocation) {
         double factor = multipleOf == null ? 1 : multipleOf;
         if (integer ? (long) factor <= 0 : factor <= 0) {
             String shown =

@@ -49,8 +49,8 @@ public final class SchemaValueValidator {
         return check.fieldErrors.causes();
     }
 
-    private ErrorLocation location(FieldPath path) {
-        return new ErrorLocation(fieldErrors, prefix, path);
+    private FieldErrorReporter location(FieldPath path) {
+        return new FieldErrorReporter(fieldErrors, prefix, path);
     }
 
     /**

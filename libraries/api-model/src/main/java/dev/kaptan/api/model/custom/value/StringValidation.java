@@ -12,11 +12,11 @@ final class StringValidation {
     static void validate(
             ValueConstraints rules,
             String text,
-            ErrorLocation errorLocation,
+            FieldErrorReporter errorLocation,
             ValidationBudget validationBudget) {
         validateLengthAndPattern(rules, text, errorLocation, validationBudget);
         String format = rules.format();
-        if (!format.isEmpty() && !OpenApiFormats.matches(format, text)) {
+        if (!format.isEmpty() && !OpenApiValueFormats.matches(format, text)) {
             errorLocation.wrongType(format, text);
         }
     }
@@ -25,7 +25,7 @@ final class StringValidation {
     private static void validateLengthAndPattern(
             ValueConstraints rules,
             String text,
-            ErrorLocation errorLocation,
+            FieldErrorReporter errorLocation,
             ValidationBudget validationBudget) {
         Long maxLength = rules.maxLength();
         Long minLength = rules.minLength();
@@ -42,7 +42,7 @@ final class StringValidation {
     private static void validatePattern(
             @org.jspecify.annotations.Nullable Pattern pattern,
             String text,
-            ErrorLocation errorLocation,
+            FieldErrorReporter errorLocation,
             ValidationBudget validationBudget) {
         if (pattern == null) {
             return;

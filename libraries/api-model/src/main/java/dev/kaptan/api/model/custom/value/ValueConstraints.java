@@ -37,7 +37,7 @@ record ValueConstraints(
         String pattern = json.path("pattern").asString("");
         String format = json.path("format").asString("");
         return new ValueConstraints(
-                OpenApiFormats.isKnown(json.path("type").asString(""), format) ? format : "",
+                OpenApiValueFormats.isKnown(json.path("type").asString(""), format) ? format : "",
                 Json.strings(json.path("required")),
                 json.path("enum").valueStream().toList(),
                 NumberConstraints.of(json),

@@ -16,7 +16,8 @@ final class ValueTypeValidation {
         return !value.isNull() && !schema.intOrString() && typeName(value).equals(schema.type());
     }
 
-    static void validate(StructuralSchema schema, JsonNode value, ErrorLocation errorLocation) {
+    static void validate(
+            StructuralSchema schema, JsonNode value, FieldErrorReporter errorLocation) {
         List<String> types = schema.types();
         String format = schema.rules().format();
         if (types.isEmpty() && format.isEmpty()) {
@@ -47,13 +48,13 @@ final class ValueTypeValidation {
                 || found.equals("integer") && types.contains("number")
                 || found.equals("number")
                         && types.contains("integer")
-                        && GoNumber.isWhole(value.doubleValue());
+                        && GoNumberClassifier.isWhole(value.doubleValue());
     }
 
     private static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "string";
-            case NUMBER -> GoNumber.isInteger(value) ? "integer" : "number";
+            case NUMBER -> GoNumberClassifier.isInteger(value) ? "integer" : "number";
             case BOOLEAN -> "boolean";
             case ARRAY -> "array";
             default -> "object";
@@ -64,6 +65,6 @@ final class ValueTypeValidation {
         if (!value.isNumber()) {
             return "";
         }
-        return GoNumber.isInteger(value) ? "int64" : "float64";
+        return GoNumberClassifier.isInteger(value) ? "int64" : "float64";
     }
 }

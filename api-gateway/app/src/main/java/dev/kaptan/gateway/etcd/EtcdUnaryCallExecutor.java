@@ -1,0 +1,104 @@
+package dev.kaptan.gateway.etcd;
+
+import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.etcd.api.KVGrpc;
+import dev.kaptan.etcd.api.LeaseGrpc;
+import dev.kaptan.gateway.trace.StoreCallRecorder;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.AbstractStub;
+
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Makes unary etcd calls with a deadline. A call waits for a recently lost connection, so a store
+ * restart causes a delay instead of an error. A request that may have reached the store is retried
+ * only if it is a read.
+ */
+final class EtcdUnaryCallExecutor {
+
+    static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final int READ_ATTEMPTS = 3;
+
+    private final KVGrpc.KVBlockingStub kv;
+    private final LeaseGrpc.LeaseBlockingStub lease;
+    private final Duration deadline;
+    private final LatencyRecorder times;
+    private final ReconnectingChannel reconnection;
+
+    EtcdUnaryCallExecutor(
+            ReconnectingChannel reconnection, Duration deadline, LatencyRecorder times) {
+        kv = KVGrpc.newBlockingStub(reconnection.channel());
+        lease = LeaseGrpc.newBlockingStub(reconnection.channel());
+        this.reconnection = reconnection;
+        this.deadline = deadline;
+        this.times = times;
+    }
+
+    /**
+     * @param revision the requested revision, which the error reports if it has been compacted
+     */
+    <R> R read(String operation, long revision, Function<KVGrpc.KVBlockingStub, R> call) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return timed(operation, () -> call.apply(ready(kv)));
+            } catch (StatusRuntimeException e) {
+                var failure = failure(e, revision);
+                if (attempt == READ_ATTEMPTS || !isConnectionLost(failure, e)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    <R> R write(String operation, Function<KVGrpc.KVBlockingStub, R> call) {
+        try {
+            return timed(operation, () -> call.apply(ready(kv)));
+        } catch (StatusRuntimeException e) {
+            throw failure(e, 0);
+        }
+    }
+
+    <R> R lease(Function<LeaseGrpc.LeaseBlockingStub, R> call) {
+        try {
+            return call.apply(ready(lease));
+        } catch (StatusRuntimeException e) {
+            throw failure(e, 0);
+        }
+    }
+
+    private StoreException failure(StatusRuntimeException cause, long revision) {
+        reconnection.onFailure(cause);
+        return EtcdErrorMapper.of(cause, revision);
+    }
+
+    private <S extends AbstractStub<S>> S ready(S stub) {
+        var bounded = stub.withDeadlineAfter(deadline);
+        return reconnection.shouldWaitForReady() ? bounded.withWaitForReady() : bounded;
+    }
+
+    private <R> R timed(String operation, Supplier<R> call) {
+        long start = System.nanoTime();
+        try {
+            return call.get();
+        } finally {
+            long nanos = System.nanoTime() - start;
+            times.record(operation, nanos);
+            StoreCallRecorder.recordCall(operation, nanos);
+        }
+    }
+
+    private static boolean isConnectionLost(StoreException failure, StatusRuntimeException cause) {
+        return failure.reason() == StoreException.Reason.UNAVAILABLE
+                && cause.getStatus().getCode() == Status.Code.UNAVAILABLE;
+    }
+
+    /** Records request durations by operation, in nanoseconds. */
+    @FunctionalInterface
+    interface LatencyRecorder {
+        void record(String operation, long nanos);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.json.Json;
+
+/**
+ * Checks permissions on the virtual resource {@code signers}, for one signer or a whole domain
+ * ({@code kubernetes.io/*}).
+ */
+record SignerPermissionChecker(Authorizer authorizer) {
+
+    static final String GROUP = "certificates.k8s.io";
+
+    /** Returns whether the request updates the given subresource of a CertificateSigningRequest. */
+    static boolean isUpdateOf(AdmissionRequest request, String subresource) {
+        var kind = request.resource().kind();
+        return request.operation() == Operation.UPDATE
+                && request.subresource().equals(subresource)
+                && kind.group().equals(GROUP)
+                && kind.plural().equals("certificatesigningrequests");
+    }
+
+    /**
+     * Rejects users without permission for the signer of the stored request.
+     *
+     * @param verb {@code approve} or {@code sign}
+     */
+    void require(AdmissionRequest request, String verb) {
+        var old = request.old();
+        String signer = old == null ? "" : Json.text(old, "spec", "signerName");
+        String domain = signer.substring(0, Math.max(signer.indexOf('/'), 0));
+        if (!isAllowed(request.user(), verb, signer)
+                && !isAllowed(request.user(), verb, domain + "/*")) {
+            throw request.forbidden(
+                    "user not permitted to %s requests with signerName \"%s\""
+                            .formatted(verb, signer));
+        }
+    }
+
+    private boolean isAllowed(User user, String verb, String signer) {
+        var requested = new RequestInfo(true, verb, "", GROUP, "*", "", "signers", "", signer);
+        return authorizer.authorize(user, requested) instanceof Decision.Allowed;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.kaptan.api.engine.authentication.token;
+
+import com.nimbusds.jwt.SignedJWT;
+
+import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
+import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.service.Sha256;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.text.ParseException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** Signs ServiceAccount tokens and verifies them, including the objects that they are bound to. */
+public final class ServiceAccountTokenService implements TokenAuthenticator {
+
+    /** How long a token stays valid after its Pod's grace period ends, as upstream. */
+    private static final Duration LEEWAY = Duration.ofSeconds(60);
+
+    private static final int CACHE_SIZE = 1_000;
+
+    private static final String EXTRA = "authentication.kubernetes.io/";
+
+    private final ServedResources resources;
+    private final TokenKeys keys;
+    private final String issuer;
+    private final Clock clock;
+
+    /**
+     * Verified claims by token hash, because a signature check costs more than many requests do.
+     */
+    private final Map<String, TokenClaims> verified = new ConcurrentHashMap<>();
+
+    public ServiceAccountTokenService(
+            ServedResources resources, TokenKeys keys, String issuer, Clock clock) {
+        this.resources = resources;
+        this.keys = keys;
+        this.issuer = issuer;
+        this.clock = clock;
+    }
+
+    /** Returns the {@code iss} claim, which is also the default audience. */
+    public String issuer() {
+        return issuer;
+    }
+
+    public String sign(TokenClaims claims) {
+        return keys.sign(claims.toJwt());
+    }
+
+    @Override
+    public @Nullable Identity authenticate(String token, List<String> audiences) {
+        TokenClaims claims = claims(token);
+        if (claims == null) {
+            return null;
+        }
+        requireValidPeriod(claims);
+        List<String> meant =
+                matchingAudiences(claims, audiences.isEmpty() ? List.of(issuer) : audiences);
+        requireBoundObjectsExist(claims);
+        return new Identity(user(claims), meant);
+    }
+
+    private @Nullable TokenClaims claims(String token) {
+        String hash = Sha256.hex(token);
+        TokenClaims known = verified.get(hash);
+        if (known != null) {
+            return known;
+        }
+        TokenClaims claims = verified(token);
+        if (claims != null) {
+            if (verified.size() >= CACHE_SIZE) {
+                verified.clear();
+            }
+            verified.put(hash, claims);
+        }
+        return claims;
+    }
+
+    private @Nullable TokenClaims verified(String token) {
+        SignedJWT jwt = TokenKeys.parse(token);
+        try {
+            if (jwt == null || !issuer.equals(jwt.getJWTClaimsSet().getIssuer())) {
+                return null;
+            }
+            if (!keys.hasValidSignature(jwt)) {
+                throw new InvalidTokenException("invalid signature");
+            }
+            return TokenClaims.of(jwt.getJWTClaimsSet());
+        } catch (ParseException e) {
+            return null;
+        }
+    }
+
+    private void requireValidPeriod(TokenClaims claims) {
+        Instant now = clock.instant();
+        if (!claims.expiresAt().isAfter(now)) {
+            throw new InvalidTokenException("service account token has expired");
+        }
+        if (claims.issuedAt().isAfter(now.plus(LEEWAY))) {
+            throw new InvalidTokenException("service account token is not valid yet");
+        }
+    }
+
+    private static List<String> matchingAudiences(TokenClaims claims, List<String> desired) {
+        List<String> meant = desired.stream().filter(claims.audiences()::contains).toList();
+        if (meant.isEmpty()) {
+            throw new InvalidTokenException(
+                    "token audiences %s is invalid for the target audiences %s"
+                            .formatted(claims.audiences(), desired));
+        }
+        return meant;
+    }
+
+    private void requireBoundObjectsExist(TokenClaims claims) {
+        String namespace = claims.namespace();
+        require("serviceaccounts", namespace, claims.serviceAccount());
+        if (claims.secret() != null) {
+            require("secrets", namespace, claims.secret());
+        }
+        if (claims.pod() != null) {
+            require("pods", namespace, claims.pod());
+        } else if (claims.node() != null) {
+            require("nodes", "", claims.node());
+        }
+    }
+
+    private void require(String plural, String namespace, BoundObjectRef objectRef) {
+        ServedResource resource = resources.require("", "v1", plural);
+        Predicate<ObjectNode> meant = object -> MetadataFields.uid(object).equals(objectRef.uid());
+        StoredObject stored =
+                resource.readCachedIf(resource.key(namespace, objectRef.name()), meant);
+        if (stored == null || !meant.test(stored.object())) {
+            throw new InvalidTokenException(
+                    "%s \"%s\" that the token is bound to is gone"
+                            .formatted(plural, objectRef.name()));
+        }
+        Instant deletion = MetadataFields.time(stored.object(), "deletionTimestamp");
+        if (deletion != null && clock.instant().isAfter(deletion.plus(LEEWAY))) {
+            throw new InvalidTokenException(
+                    "%s \"%s\" that the token is bound to has been deleted"
+                            .formatted(plural, objectRef.name()));
+        }
+    }
+
+    private static User user(TokenClaims claims) {
+        var extra = new LinkedHashMap<String, List<String>>();
+        extra.put(EXTRA + "credential-id", List.of("JTI=" + claims.id()));
+        putIfKnown(extra, "node", claims.node());
+        putIfKnown(extra, "pod", claims.pod());
+        return new User(
+                claims.subject(),
+                claims.serviceAccount().uid(),
+                List.of(
+                        "system:serviceaccounts",
+                        "system:serviceaccounts:" + claims.namespace(),
+                        User.AUTHENTICATED_GROUP),
+                extra);
+    }
+
+    private static void putIfKnown(
+            Map<String, List<String>> extra, String kind, @Nullable BoundObjectRef objectRef) {
+        if (objectRef != null) {
+            extra.put(EXTRA + kind + "-name", List.of(objectRef.name()));
+            extra.put(EXTRA + kind + "-uid", List.of(objectRef.uid()));
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.kaptan.api.engine.authorization;
+
+import java.util.List;
+
+/** Selects the authorizers that a server uses, and their order. */
+@FunctionalInterface
+public interface AuthorizerChainFactory {
+
+    /** Upstream's usual {@code Node,RBAC}. */
+    AuthorizerChainFactory NODE_RBAC = List::of;
+
+    /**
+     * @param node the Node authorizer
+     * @param rbac the RBAC authorizer
+     * @return the authorizers in order; the first one with an opinion decides
+     */
+    List<Authorizer> of(Authorizer node, Authorizer rbac);
+}

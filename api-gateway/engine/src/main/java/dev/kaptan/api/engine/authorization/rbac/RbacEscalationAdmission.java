@@ -1,0 +1,148 @@
+package dev.kaptan.api.engine.authorization.rbac;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer.Decision;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Prevents
+ * privilege escalation</a>: a user who writes a role needs its rules or the verb {@code escalate},
+ * a user who binds one needs its rules or the verb {@code bind}.
+ */
+public final class RbacEscalationAdmission implements AdmissionPlugin {
+
+    /**
+     * Metadata fields exempt from the check, because the garbage collector changes them without
+     * holding the role's permissions.
+     */
+    private static final List<String> COLLECTOR_FIELDS =
+            List.of("ownerReferences", "finalizers", "managedFields");
+
+    private final RbacAuthorizer authorizer;
+
+    public RbacEscalationAdmission(RbacAuthorizer authorizer) {
+        this.authorizer = authorizer;
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode object = request.object();
+        if (!request.resource().kind().group().equals(RbacPolicyCache.GROUP)
+                || object == null
+                || request.user().groups().contains(User.MASTERS_GROUP)
+                || changesForCollectorOnly(object, request.old())) {
+            return;
+        }
+        switch (request.resource().kind().kind()) {
+            case "Role", "ClusterRole" -> checkRole(request, object);
+            case "RoleBinding", "ClusterRoleBinding" -> checkBinding(request, object);
+            default -> {}
+        }
+    }
+
+    private static boolean changesForCollectorOnly(ObjectNode object, @Nullable ObjectNode old) {
+        return old != null && withoutCollectorFields(object).equals(withoutCollectorFields(old));
+    }
+
+    private static ObjectNode withoutCollectorFields(ObjectNode object) {
+        ObjectNode copy = object.deepCopy();
+        if (copy.path("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(COLLECTOR_FIELDS);
+        }
+        return copy;
+    }
+
+    /**
+     * Requires the {@code escalate} verb or all of the role's rules. This includes label changes,
+     * which can add the rules to an aggregated role.
+     */
+    private void checkRole(AdmissionRequest request, ObjectNode role) {
+        String plural = request.resource().kind().plural();
+        String name = request.operation() == Operation.CREATE ? "" : request.name();
+        if (isAllowed(request, "escalate", plural, name)) {
+            return;
+        }
+        requireHeld(request, PolicyRule.all(role));
+        if (role.has("aggregationRule") || aggregated(request.old())) {
+            requireHeld(request, aggregatedRules(request));
+            requireAggregation(request, role);
+        }
+    }
+
+    private static boolean aggregated(@Nullable ObjectNode role) {
+        return role != null && role.has("aggregationRule");
+    }
+
+    private List<PolicyRule> aggregatedRules(AdmissionRequest request) {
+        List<PolicyRule> rules = authorizer.policy().rules("", "ClusterRole", request.name());
+        return rules == null ? List.of() : rules;
+    }
+
+    /**
+     * Requires cluster-admin permissions to change {@code aggregationRule}, which can select any
+     * rule.
+     */
+    private void requireAggregation(AdmissionRequest request, ObjectNode role) {
+        ObjectNode old = request.old();
+        boolean same =
+                old != null && old.path("aggregationRule").equals(role.path("aggregationRule"));
+        if (!same && !rejection(request, RbacAuthorizer.EVERYTHING).isEmpty()) {
+            throw request.forbidden(
+                    "must have cluster-admin privileges to use the aggregationRule");
+        }
+    }
+
+    private void checkBinding(AdmissionRequest request, ObjectNode binding) {
+        JsonNode role = binding.path("roleRef");
+        String kind = role.path("kind").asString("");
+        String name = role.path("name").asString("");
+        String plural = kind.equals("ClusterRole") ? "clusterroles" : "roles";
+        if (isAllowed(request, "bind", plural, name)) {
+            return;
+        }
+        List<PolicyRule> rules = authorizer.policy().rules(request.namespace(), kind, name);
+        if (rules == null) {
+            throw ApiException.notFound(RbacPolicyCache.GROUP, plural, name);
+        }
+        requireHeld(request, rules);
+    }
+
+    private boolean isAllowed(AdmissionRequest request, String verb, String plural, String name) {
+        var requested =
+                new RequestInfo(
+                        true,
+                        verb,
+                        "",
+                        RbacPolicyCache.GROUP,
+                        "v1",
+                        request.namespace(),
+                        plural,
+                        "",
+                        name);
+        return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
+    }
+
+    private void requireHeld(AdmissionRequest request, List<PolicyRule> rules) {
+        String rejection = rejection(request, rules);
+        if (!rejection.isEmpty()) {
+            throw request.forbidden(rejection);
+        }
+    }
+
+    private String rejection(AdmissionRequest request, List<PolicyRule> rules) {
+        var held = authorizer.policy().held(request.user(), request.namespace());
+        return EscalationMessage.describe(request.user(), held, rules);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.admission.AdmissionChain;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.WriteSideEffects;
+import dev.kaptan.api.engine.registry.ConditionalWriteResult;
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
+import dev.kaptan.api.model.status.ApiException;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes objects immediately, or marks them for deletion if they have a grace period or
+ * finalizers, like upstream's {@code rest.BeforeDelete} and {@code Store.Delete}.
+ */
+public final class ObjectDeleter {
+
+    static final String ORPHAN = "orphan";
+    static final String FOREGROUND = "foregroundDeletion";
+
+    private static final int ATTEMPTS = 50;
+
+    /**
+     * The longest grace period, 100 years, because Go clients cannot parse a year after 9999.
+     * Upstream has no limit, and its timestamp overflows.
+     */
+    private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
+
+    /** The result of a delete request. */
+    public sealed interface DeletionResult {
+        /** Returns the messages for Warning headers. */
+        List<String> warnings();
+
+        /** The object was removed; {@code last} is its final state. */
+        record Removed(ObjectNode last, List<String> warnings) implements DeletionResult {}
+
+        /** The object was marked for deletion and is removed with its last finalizer. */
+        record MarkedForDeletion(ObjectNode object, List<String> warnings)
+                implements DeletionResult {}
+    }
+
+    private final AdmissionChain admission;
+    private final IpAndPortAllocator allocator;
+    private final Clock clock;
+
+    public ObjectDeleter(AdmissionChain admission, IpAndPortAllocator allocator, Clock clock) {
+        this.admission = admission;
+        this.allocator = allocator;
+        this.clock = clock;
+    }
+
+    /**
+     * Deletes an object.
+     *
+     * @throws ApiException NotFound, Conflict if a precondition fails, or an admission error
+     */
+    public DeletionResult delete(WriteTarget target, DeletionOptions options) {
+        return delete(target, options, AdmissionView.OBJECT);
+    }
+
+    /**
+     * Like {@link #delete(WriteTarget, DeletionOptions)}, but presents the object to admission
+     * through a view.
+     */
+    public DeletionResult delete(WriteTarget target, DeletionOptions options, AdmissionView view) {
+        StoredObject old = target.resource().read(target.key());
+        for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
+            options.requirePreconditions(target, old);
+            try (var effects = new WriteSideEffects()) {
+                DeletionPlan plan = plan(target.resource().kind(), options, old.object());
+                var request = target.deletion(old.object(), options, effects);
+                view.mutate(admission, request);
+                view.validate(admission, request);
+                switch (attempt(target, plan, old, request)) {
+                    case ConditionalWriteResult.Done(StoredObject done) -> {
+                        effects.commit();
+                        return plan.gone()
+                                ? new DeletionResult.Removed(done.object(), effects.warnings())
+                                : new DeletionResult.MarkedForDeletion(
+                                        done.object(), effects.warnings());
+                    }
+                    case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
+                            old = current;
+                }
+            }
+        }
+        throw old == null ? target.notFound() : target.modified();
+    }
+
+    /** The object's next state, and whether it is removed. */
+    private record DeletionPlan(ObjectNode object, boolean gone) {}
+
+    private DeletionPlan plan(Kind kind, DeletionOptions options, ObjectNode old) {
+        ObjectNode object = old.deepCopy();
+        adjustFinalizers(kind, options, object);
+        Long grace = kind.strategy().gracePeriodSeconds(object, options.gracePeriodSeconds());
+        if (MetadataFields.isDeleting(object)) {
+            shortenGrace(object, options.gracePeriodSeconds());
+        } else {
+            mark(object, grace == null ? 0 : Math.min(grace, MAX_GRACE_SECONDS));
+            kind.strategy().prepareForDeletion(object, old, clock.instant());
+        }
+        return new DeletionPlan(object, FinalizationChecks.isComplete(kind, object));
+    }
+
+    private static void adjustFinalizers(Kind kind, DeletionOptions options, ObjectNode object) {
+        var finalizers = new ArrayList<>(MetadataFields.finalizers(object));
+        var before = List.copyOf(finalizers);
+        PropagationPolicy propagation =
+                options.propagation(finalizers, kind.strategy().defaultPropagation());
+        finalizers.removeAll(List.of(ORPHAN, FOREGROUND));
+        switch (propagation) {
+            case ORPHAN -> finalizers.add(ORPHAN);
+            case FOREGROUND -> finalizers.add(FOREGROUND);
+            case BACKGROUND -> {}
+        }
+        if (!finalizers.equals(before)) {
+            MetadataFields.setFinalizers(object, finalizers);
+        }
+    }
+
+    private void mark(ObjectNode object, long graceSeconds) {
+        ObjectNode metadata = MetadataFields.of(object);
+        metadata.put(
+                "deletionTimestamp",
+                MetadataFields.format(clock.instant().plusSeconds(graceSeconds)));
+        metadata.put("deletionGracePeriodSeconds", graceSeconds);
+        long generation = metadata.path("generation").asLong(0);
+        if (generation > 0) {
+            metadata.put("generation", generation + 1);
+        }
+    }
+
+    /** Applies the grace period of a repeated delete, but only if it is shorter. */
+    private static void shortenGrace(ObjectNode object, @Nullable Long requested) {
+        ObjectNode metadata = MetadataFields.of(object);
+        long period = metadata.path("deletionGracePeriodSeconds").asLong(0);
+        Instant end = MetadataFields.time(object, "deletionTimestamp");
+        if (requested == null || requested >= period || end == null) {
+            return;
+        }
+        long seconds = Math.max(0, requested);
+        Instant start = end.minusSeconds(period);
+        metadata.put("deletionTimestamp", MetadataFields.format(start.plusSeconds(seconds)));
+        metadata.put("deletionGracePeriodSeconds", seconds);
+    }
+
+    private ConditionalWriteResult attempt(
+            WriteTarget target, DeletionPlan plan, StoredObject old, AdmissionRequest request) {
+        if (plan.object().equals(old.object()) && !plan.gone()) {
+            return new ConditionalWriteResult.Done(old);
+        }
+        if (request.dryRun()) {
+            return new ConditionalWriteResult.Done(new StoredObject(plan.object(), old.revision()));
+        }
+        if (!plan.gone()) {
+            return target.resource().write(target.key(), plan.object(), old.revision());
+        }
+        allocator.allocate(request);
+        return target.resource().delete(target.key(), plan.object(), old.revision());
+    }
+}

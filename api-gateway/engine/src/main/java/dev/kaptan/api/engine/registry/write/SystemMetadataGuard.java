@@ -1,0 +1,88 @@
+package dev.kaptan.api.engine.registry.write;
+
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** Protects the metadata fields that only the server may set. */
+final class SystemMetadataGuard {
+
+    private static final List<String> SYSTEM_FIELDS =
+            List.of(
+                    "uid",
+                    "creationTimestamp",
+                    "deletionTimestamp",
+                    "deletionGracePeriodSeconds",
+                    "generation");
+
+    private SystemMetadataGuard() {}
+
+    /**
+     * Removes the fields that clients cannot set from a new object, like upstream's
+     * WipeObjectMetaSystemFields.
+     */
+    static void wipe(ObjectNode object) {
+        MetadataFields.of(object)
+                .remove(
+                        List.of(
+                                "uid",
+                                "creationTimestamp",
+                                "deletionTimestamp",
+                                "deletionGracePeriodSeconds",
+                                "selfLink",
+                                "resourceVersion"));
+    }
+
+    /**
+     * Copies the system metadata from the old object to the updated one.
+     *
+     * @throws dev.kaptan.api.model.status.ApiException Conflict if the client's UID or
+     *     resourceVersion does not match
+     */
+    static void preserve(WriteTarget target, ObjectNode object, StoredObject old) {
+        ObjectNode metadata = MetadataFields.of(object);
+        ObjectNode oldMetadata = MetadataFields.of(old.object());
+        requireSameUid(target, metadata.path("uid"), oldMetadata.path("uid"));
+        requireRevision(target, object, old);
+        for (String field : SYSTEM_FIELDS) {
+            JsonNode value = oldMetadata.get(field);
+            if (value == null) {
+                metadata.remove(field);
+            } else {
+                metadata.set(field, value.deepCopy());
+            }
+        }
+        metadata.remove("selfLink");
+        metadata.put("resourceVersion", Long.toString(old.revision()));
+    }
+
+    private static void requireSameUid(WriteTarget target, JsonNode given, JsonNode actual) {
+        if (!given.asString("").isEmpty() && !given.equals(actual)) {
+            throw target.conflict(
+                    "Precondition failed: UID in precondition: %s, UID in object meta: %s"
+                            .formatted(given.asString(), actual.asString("")));
+        }
+    }
+
+    private static void requireRevision(WriteTarget target, ObjectNode object, StoredObject old) {
+        long given = StoredJsonCodec.revisionOf(object);
+        if (given == 0) {
+            if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {
+                throw target.invalid(
+                        List.of(
+                                new Cause(
+                                        "FieldValueInvalid",
+                                        "Invalid value: 0: must be specified for an update",
+                                        "metadata.resourceVersion")));
+            }
+        } else if (given != old.revision()) {
+            throw target.modified();
+        }
+    }
+}

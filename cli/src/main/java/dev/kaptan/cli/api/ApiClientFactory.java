@@ -1,0 +1,31 @@
+package dev.kaptan.cli.api;
+
+import dev.kaptan.client.connect.NameValidatingClient;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+
+import java.nio.file.Path;
+
+/** Creates Kubernetes API clients for the CLI commands. */
+public final class ApiClientFactory {
+
+    /**
+     * The readiness path without the KMS check, because unencrypted resources are served without
+     * the plugin.
+     */
+    public static final String READYZ_PATH = "/readyz?exclude=kms-providers";
+
+    private ApiClientFactory() {}
+
+    public static KubernetesClient client(Path kubeconfig) {
+        var config = Config.fromKubeconfig(kubeconfig.toFile());
+        config.setRequestRetryBackoffLimit(0);
+        // The timeout includes the TLS handshake; a stopped server refuses the connection
+        // immediately.
+        config.setConnectionTimeout(20_000);
+        config.setRequestTimeout(20_000);
+        return NameValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());
+    }
+}

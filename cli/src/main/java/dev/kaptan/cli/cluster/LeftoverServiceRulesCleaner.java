@@ -1,0 +1,73 @@
+package dev.kaptan.cli.cluster;
+
+import dev.kaptan.agent.host.HostNetworkRulesCleaner;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.JoinedNodeConfig;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.docker.DockerRuntime;
+import dev.kaptan.runtime.docker.DockerSettings;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The Service rules and routes that a stopped cluster has left on the host.
+ *
+ * @param serviceNetworks the Service CIDRs that no other cluster uses
+ */
+public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> serviceNetworks) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeftoverServiceRulesCleaner.class);
+
+    /**
+     * Removes the rules. Idempotent; ignores failures, because a host that cannot remove rules
+     * usually has none.
+     */
+    public void remove(NodeEngine engine) throws InterruptedException {
+        try {
+            switch (engine) {
+                case NodeEngine.Simulated _ -> LOG.debug("Simulated nodes have no Service rules");
+                case NodeEngine.Docker docker when !HostNetworkRulesCleaner.isRoot() ->
+                        removeViaDocker(docker);
+                case NodeEngine.Docker _, NodeEngine.Embedded _ -> remove(engine, null);
+            }
+        } catch (IOException | ContainerRuntimeException e) {
+            LOG.debug("Failed to remove the Service rules: {}", e.getMessage());
+        }
+    }
+
+    /** Returns the Pod CIDR: that of the joined cluster, if any, otherwise the engine's. */
+    private String podRange(NodeEngine engine) {
+        var member = JoinedNodeConfig.read(dataDirectory);
+        return member == null ? engine.podRange().toString() : member.podRange();
+    }
+
+    private void removeViaDocker(NodeEngine.Docker docker)
+            throws IOException, InterruptedException {
+        var range = podRange(docker);
+        var settings = DockerSettings.of("reset", docker.host(), "kaptan", range);
+        try (var runtime = DockerRuntime.of(settings)) {
+            remove(docker, runtime);
+        }
+    }
+
+    private void remove(NodeEngine engine, @Nullable ContainerRuntime runtime)
+            throws IOException, InterruptedException {
+        HostNetworkRulesCleaner.remove(
+                runtime,
+                ClusterOptions.ruleTable(dataDirectory),
+                podRange(engine),
+                serviceNetworks,
+                new DataDirectoryLayout(dataDirectory).run(),
+                EngineSelector.tools(dataDirectory));
+    }
+}

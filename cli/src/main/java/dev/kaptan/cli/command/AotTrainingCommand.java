@@ -1,0 +1,88 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.api.ApiClientFactory;
+import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ListenPortChecker;
+import dev.kaptan.cli.config.ServiceNetwork;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.state.client.StoreWarmup;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Performs the training run for the JDK's ahead-of-time cache (JEP 514): starts a temporary cluster
+ * or only its store, sends a few requests and stops it. It never connects to a container engine.
+ */
+@Command(name = "train", hidden = true)
+public final class AotTrainingCommand implements Callable<Integer> {
+
+    private static final int CALLS = 20;
+
+    /**
+     * A range reserved for benchmarking (RFC 2544), so that its rules and routes do not conflict
+     * with another cluster's.
+     */
+    private static final ServiceNetwork SERVICES =
+            ServiceNetwork.from(Ipv4Address.parse("198.18.0.0"));
+
+    @Option(names = "--store", description = "Run only the store")
+    private boolean storeOnly;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var directory = Files.createTempDirectory("kaptan-train");
+        var engine = new NodeEngine.Docker("unix://" + directory + "/no-engine");
+        try {
+            var options =
+                    new ClusterOptions(
+                            directory,
+                            ClusterOptions.DEFAULT_PORT,
+                            ClusterOptions.DEFAULT_STATE_PORT,
+                            1,
+                            1,
+                            engine,
+                            SERVICES,
+                            null);
+            var process =
+                    new ClusterProcess(
+                            ListenPortChecker.withRandomFreePorts(
+                                    options, ThreadLocalRandom.current()));
+            if (storeOnly) {
+                process.runStore(store -> {
+                    StoreWarmup.run(store, CALLS);
+                    process.stop();
+                });
+            } else {
+                process.run((pki, readiness) -> {
+                    try (var client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"))) {
+                        exercise(client);
+                    }
+                    process.stop();
+                });
+            }
+            return 0;
+        } finally {
+            new LeftoverServiceRulesCleaner(directory, SERVICES.ranges()).remove(engine);
+            FileTrees.delete(directory);
+        }
+    }
+
+    private static void exercise(KubernetesClient client) {
+        client.raw("/openapi/v2");
+        client.raw("/apis");
+        client.pods().inAnyNamespace().list();
+        client.apps().deployments().inNamespace("default").list();
+    }
+}

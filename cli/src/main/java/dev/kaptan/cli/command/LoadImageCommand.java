@@ -1,0 +1,54 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.lifecycle.CtrCommandLineBuilder;
+import dev.kaptan.cli.platform.ExternalPrograms;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** Imports container images into a cluster's embedded engine. */
+@Command(
+        name = "load",
+        description = {
+            "Import an image archive into the embedded engine.",
+            "A cluster on Docker uses the images of that engine directly."
+        },
+        footer = "  docker save -o app.tar app:1 && kaptan load app.tar")
+final class LoadImageCommand implements Callable<Integer> {
+
+    @Parameters(paramLabel = "FILE", description = "Archive in the format of docker save")
+    private Path archive = Path.of("");
+
+    @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = selector.cluster();
+        if (!cluster.isJoinedNode()) {
+            cluster.require(cluster.layout().kubeconfig());
+        }
+        var ctr = new CtrCommandLineBuilder(cluster.layout());
+        if (cluster.isSimulated()) {
+            throw new IllegalArgumentException(
+                    "the containers of this cluster are simulated: they need no images");
+        }
+        if (!ctr.isInstalled()) {
+            throw new IllegalArgumentException(
+                    "the Pods of this cluster use the images of your Docker engine: add images with"
+                            + " docker load");
+        }
+        if (!Files.isReadable(archive)) {
+            throw new IllegalArgumentException(
+                    "cannot read " + archive + ": create an archive with docker save");
+        }
+        return ExternalPrograms.runInteractively(
+                new ProcessBuilder(ctr.command("images", "import", archive.toString())));
+    }
+}

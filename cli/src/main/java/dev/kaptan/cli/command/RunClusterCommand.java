@@ -1,0 +1,178 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.cluster.ManifestsOptionHandler;
+import dev.kaptan.cli.cluster.SurplusNodeRemover;
+import dev.kaptan.cli.config.ClusterOptions;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.config.EtcdOptions;
+import dev.kaptan.cli.config.ServiceCidrAllocator;
+import dev.kaptan.cli.config.StoreTopology;
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.join.ControlPlaneConfig;
+import dev.kaptan.cli.join.ControlPlaneJoinData;
+import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.network.route.PodNetworkMode;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.state.client.StoreEndpoints;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.concurrent.Callable;
+
+/** Runs the cluster in the foreground until it is signalled to stop. */
+@Command(name = "run", hidden = true, modelTransformer = ConfigFlags.class)
+public final class RunClusterCommand implements Callable<Integer> {
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (ControlPlaneJoinData.isPartiallySaved(dataDirectory)) {
+            throw new IllegalArgumentException(
+                    "joining the control plane was interrupted: run kaptan join again, or"
+                            + " kaptan reset");
+        }
+        ManifestsOptionHandler.requireDirectory(
+                ConfigFlags.specifiedFlags(spec).get(ClusterSetting.MANIFESTS));
+        var config = config();
+        var mode = podNetwork(config);
+        var removal = SurplusNodeRemover.of(options(config));
+        try (var start = new ClusterRunner(dataDirectory, config, mode)) {
+            start.run(removal);
+        }
+        return 0;
+    }
+
+    /**
+     * Resolves the configuration. A store with more members than the saved setting keeps its member
+     * count.
+     */
+    private ClusterConfig config() throws IOException {
+        var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class));
+        int members = new StoreTopology(dataDirectory).recorded();
+        return members > config.number(ClusterSetting.STATE_MEMBERS)
+                        && !isSpecified(ClusterSetting.STATE_MEMBERS)
+                ? config.with(ClusterSetting.STATE_MEMBERS, members)
+                : config;
+    }
+
+    private boolean isSpecified(ClusterSetting setting) {
+        return ConfigFlags.specifiedFlags(spec).containsKey(setting);
+    }
+
+    /**
+     * Returns the mode to publish, or null. A multi-node control plane ignores the saved mode,
+     * which another node may have changed.
+     */
+    private @Nullable PodNetworkMode podNetwork(ClusterConfig config) {
+        var mode = config.get(ClusterSetting.POD_NETWORK);
+        boolean applies =
+                isSpecified(ClusterSetting.POD_NETWORK)
+                        || ControlPlaneConfig.read(dataDirectory) == null;
+        return mode == null || !applies ? null : PodNetworkMode.parse(mode);
+    }
+
+    private ClusterOptions options(ClusterConfig config) throws IOException {
+        var plane = ControlPlaneConfig.read(dataDirectory);
+        var store = EtcdOptions.endpoints(config);
+        var options =
+                new ClusterOptions(
+                        dataDirectory,
+                        config.number(ClusterSetting.PORT),
+                        config.number(ClusterSetting.STATE_PORT),
+                        config.number(ClusterSetting.STATE_MEMBERS),
+                        config.number(ClusterSetting.NODES),
+                        engine(config.get(ClusterSetting.ENGINE), plane),
+                        ServiceCidrAllocator.of(dataDirectory).choose(store),
+                        store,
+                        address(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS), plane),
+                        plane,
+                        Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)));
+        requireLocalAddress(options.advertiseAddress());
+        return options;
+    }
+
+    /**
+     * Returns the advertise address, which defaults to the one that the other control plane nodes
+     * know.
+     */
+    private static @Nullable String address(
+            @Nullable String advertiseAddress, @Nullable ControlPlaneConfig plane) {
+        if (plane == null) {
+            return advertiseAddress;
+        }
+        if (advertiseAddress != null && !advertiseAddress.equals(plane.address())) {
+            throw new IllegalArgumentException(
+                    "the other control plane nodes know this node by the address %s, not %s: use --apiserver-advertise-address none"
+                            .formatted(plane.address(), advertiseAddress));
+        }
+        return plane.address();
+    }
+
+    /** Selects the engine, which in a multi-node control plane must use the cluster's Pod CIDR. */
+    private NodeEngine engine(@Nullable String engine, @Nullable ControlPlaneConfig plane) {
+        if (plane == null) {
+            return EngineSelector.of(dataDirectory, engine);
+        }
+        var pods = Ipv4Cidr.parseSubnet(plane.podRange());
+        var chosen =
+                EngineSelector.of(
+                        dataDirectory,
+                        engine,
+                        place -> {
+                            EmbeddedEngine.usePodRange(place, pods);
+                            return pods;
+                        });
+        if (!chosen.podRange().equals(pods)) {
+            throw new IllegalArgumentException(
+                    "Docker's Pod CIDR is %s, but the cluster's is %s: use --engine embedded"
+                            .formatted(chosen.podRange(), pods));
+        }
+        return chosen;
+    }
+
+    private static void requireLocalAddress(@Nullable String address) throws IOException {
+        if (address != null
+                && NetworkInterface.getByInetAddress(InetAddress.getByName(address)) == null) {
+            throw new IllegalArgumentException(
+                    "--apiserver-advertise-address: this host does not have the address "
+                            + address
+                            + "; run ip address to list its addresses, or use"
+                            + " --apiserver-advertise-address none to return to loopback");
+        }
+    }
+
+    /** Records the store's endpoints for later commands, and reports that the cluster is ready. */
+    public static void announce(
+            ClusterOptions options, StoreEndpoints store, SupervisorClient.Ready ready)
+            throws IOException {
+        Files.createDirectories(new DataDirectoryLayout(options.dataDirectory()).run());
+        new StoreEndpointsFile(options.dataDirectory()).write(store);
+        announce(options.dataDirectory(), ready);
+    }
+
+    static void announce(Path dataDirectory, SupervisorClient.Ready ready) {
+        new SupervisorClient(new DataDirectoryLayout(dataDirectory)).reportReady(ready);
+        System.out.print(ready.message());
+    }
+}

@@ -1,0 +1,208 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.agent.AgentApplication;
+import dev.kaptan.cli.cluster.ApiServerDiscovery;
+import dev.kaptan.cli.cluster.ClusterReadiness;
+import dev.kaptan.cli.cluster.ContainerEngineStarter;
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.config.JoinedNodeArguments;
+import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.datadir.DataDirectory;
+import dev.kaptan.cli.join.JoinException;
+import dev.kaptan.cli.join.JoinedNodeConfig;
+import dev.kaptan.cli.join.NodeJoiner;
+import dev.kaptan.cli.pki.NodeCredentials;
+import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
+import dev.kaptan.cli.relay.ApiServerRelay;
+import dev.kaptan.cli.startup.StopSignal;
+import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.cli.supervisor.SupervisorHeartbeatSender;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.service.HeapShrinker;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** Runs the node agent of a host that has joined a cluster. */
+@Command(name = "node", hidden = true, modelTransformer = ConfigFlags.class)
+public final class RunNodeAgentCommand implements Callable<Integer> {
+
+    static final Set<ClusterSetting> SETTINGS =
+            Set.of(ClusterSetting.ENGINE, ClusterSetting.MEMORY, ClusterSetting.LOGGING_FORMAT);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunNodeAgentCommand.class);
+
+    /** The interval between checks for expiring certificates. */
+    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofHours(12);
+
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    @Option(names = "--data-dir", required = true)
+    private Path dataDirectory = Path.of("");
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    private ClusterConfig config = ClusterConfig.DEFAULTS;
+    private final StopSignal stop = new StopSignal();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (var directory = DataDirectory.open(dataDirectory.toAbsolutePath().normalize());
+                var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
+            var member = JoinedNodeConfig.read(directory.path());
+            if (member == null) {
+                throw new IllegalArgumentException(
+                        "this host has not joined a cluster: run kaptan token create on the"
+                                + " control plane node to print the join command");
+            }
+            config = ConfigFlags.resolve(spec, directory.path(), SETTINGS);
+            stop.installShutdownHook();
+            var files = new NodeCredentials(directory.path(), member.node());
+            var servers = ApiServerDiscovery.readSaved(directory.path(), member.server());
+            try (var relay = ApiServerRelay.start(servers, PROBE_INTERVAL)) {
+                files.writeKubeconfig(relay.address().toString());
+                var renewed = renew(directory.path(), member, relay);
+                run(directory.path(), member, files, relay);
+            }
+        } finally {
+            stop.markStopped();
+        }
+        return 0;
+    }
+
+    private static boolean renew(Path directory, JoinedNodeConfig member, ApiServerRelay relay)
+            throws IOException, InterruptedException {
+        return NodeJoiner.renew(directory, member, relay.address(), Instant.now());
+    }
+
+    private void run(
+            Path directory, JoinedNodeConfig member, NodeCredentials files, ApiServerRelay relay)
+            throws IOException, InterruptedException {
+        var arguments =
+                JoinedNodeArguments.of(directory, member, config.get(ClusterSetting.ENGINE), files);
+        new ConfigFile(directory).write(config);
+        try (var started =
+                ContainerEngineStarter.of(directory, arguments.engine(), List.of(member.node()))) {
+            boolean again = true;
+            while (again) {
+                again = serve(directory, member, files, relay, arguments, started);
+            }
+        }
+    }
+
+    /** Returns true if the agent must restart because its certificates were renewed. */
+    private boolean serve(
+            Path directory,
+            JoinedNodeConfig member,
+            NodeCredentials files,
+            ApiServerRelay relay,
+            JoinedNodeArguments arguments,
+            ContainerEngineStarter started)
+            throws IOException, InterruptedException {
+        var start = Instant.now();
+        try (var servers = ApiServerDiscovery.poll(directory, relay, files.kubeconfig());
+                var agent = AgentApplication.start(arguments.toArray())) {
+            stop.extendTimeout(AgentApplication.extraShutdownTimeout(agent));
+            stop.runUntilStopped(() -> {
+                started.await();
+                RunClusterCommand.announce(
+                        directory,
+                        new SupervisorClient.Ready(
+                                awaitReady(files, member, start) + EngineCommand.notice(directory),
+                                false));
+            });
+            try (var heapShrinker = HeapShrinker.startWithoutPeers()) {
+                return awaitRenewal(directory, member, files, relay, agent);
+            }
+        }
+    }
+
+    /** Waits for a certificate renewal. Returns false if the process is shutting down. */
+    private boolean awaitRenewal(
+            Path directory,
+            JoinedNodeConfig member,
+            NodeCredentials files,
+            ApiServerRelay relay,
+            ApplicationContext agent)
+            throws InterruptedException {
+        while (!stop.await(CERTIFICATE_CHECK_INTERVAL)) {
+            try {
+                if (renew(directory, member, relay)) {
+                    LOG.info("Node certificates renewed, restarting the node agent");
+                    return true;
+                }
+                recordOverdueRenewals(files, agent);
+            } catch (JoinException | IOException e) {
+                LOG.warn("Failed to renew the node's certificates: {}", e.getMessage());
+                AgentApplication.recordRenewalFailure(agent, false);
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Records a renewal failure in the metrics for each certificate that is overdue for renewal.
+     */
+    private static void recordOverdueRenewals(NodeCredentials files, ApplicationContext agent)
+            throws IOException {
+        for (var certificateUsage : CertificateUsage.values()) {
+            if (!files.isCurrent(certificateUsage, Instant.now())) {
+                AgentApplication.recordRenewalFailure(
+                        agent, certificateUsage == CertificateUsage.SERVING);
+            }
+        }
+    }
+
+    /**
+     * Returns the text that the launcher prints, with the reason if the node is not ready in time.
+     */
+    private static String awaitReady(NodeCredentials files, JoinedNodeConfig member, Instant start)
+            throws InterruptedException {
+        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        var reason = "it has not reported its status yet";
+        try (var client =
+                KubernetesClientFactory.open(
+                        new Credentials.Kubeconfig(files.kubeconfig()), "node")) {
+            while (System.nanoTime() < end) {
+                try {
+                    var node = client.nodes().withName(member.node()).get();
+                    var reports =
+                            node == null
+                                    ? List.<ClusterReadiness.NodeReport>of()
+                                    : ClusterReadiness.since(start, List.of(node)).nodes();
+                    if (!reports.isEmpty() && reports.getFirst().ready()) {
+                        return "Node %s of %s is ready.%n".formatted(member.node(), member.server())
+                                + reports.getFirst().warningLine();
+                    }
+                    reason = reports.isEmpty() ? reason : reports.getFirst().reason();
+                } catch (KubernetesClientException e) {
+                    reason = String.valueOf(e.getMessage());
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+        return "Node %s of %s is running but not ready: %s%n"
+                .formatted(member.node(), member.server(), reason);
+    }
+}

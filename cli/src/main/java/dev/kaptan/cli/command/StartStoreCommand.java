@@ -1,0 +1,44 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Starts only the store of a stopped cluster. */
+@Command(
+        name = "store",
+        description = {
+            "Start only the store of a stopped cluster.",
+            "No service writes to it, as migrate-state requires. kaptan down stops it."
+        },
+        footer = "  kaptan store",
+        modelTransformer = StartStoreCommand.Flags.class)
+final class StartStoreCommand implements Callable<Integer> {
+
+    /** Adds the settings that apply to the store. */
+    static final class Flags implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            return ConfigFlags.addFlags(spec, RunStoreCommand.SETTINGS);
+        }
+    }
+
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = options.cluster();
+        new ClusterLauncher(cluster, System.out).stateBeforeStart();
+        cluster.requireStopped();
+        return options.start(
+                ClusterProcessRole.STORE, _ -> "Stop it with " + cluster.command("down") + ".");
+    }
+}

@@ -1,0 +1,17 @@
+package dev.kaptan.cli.config;
+
+/**
+ * Eviction and image garbage collection thresholds for a personal computer (ADR 30). A disk that is
+ * 90% full is common there, and upstream's thresholds would evict all Pods.
+ */
+final class WorkstationEvictionThresholds {
+
+    /** Evicts Pods when 1 GiB of disk is left, rather than 10%. */
+    static final String EVICTION_HARD =
+            "memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi";
+
+    /** Deletes unused images only when Pods would otherwise be evicted. */
+    static final int IMAGE_GC_HIGH_THRESHOLD_PERCENT = 100;
+
+    private WorkstationEvictionThresholds() {}
+}

@@ -1,0 +1,136 @@
+package dev.kaptan.cli.doctor;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.platform.DoctorReportPrinter;
+import dev.kaptan.cli.platform.Platform;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The checks of {@code kaptan doctor}. */
+public record DoctorChecks(
+        ClusterHandle cluster, DoctorReportPrinter diagnosis, Map<String, String> environment) {
+
+    private static final Path DOCKER_SOCKET = Path.of("/var/run/docker.sock");
+    private static final long MIN_FREE_BYTES = 1L << 30;
+    private static final int EVICTION_PERCENT = 90;
+
+    /** Runs all checks that apply to the host. */
+    public void checkHost() throws IOException, InterruptedException {
+        diagnosis.ok(
+                "Java " + Runtime.version().feature() + " at " + System.getProperty("java.home"));
+        checkEngine();
+        checkDisk();
+        var layout = cluster.layout();
+        Platform.current()
+                .checkHost(
+                        diagnosis,
+                        cluster.isSimulated(),
+                        !layout.podUids().isEmpty(),
+                        layout.engine().resolve("tools"));
+        checkClock();
+        checkProxy();
+    }
+
+    private void checkEngine() {
+        var platform = Platform.current();
+        var dockerHost = environment.getOrDefault("DOCKER_HOST", "");
+        if (cluster.isSimulated()) {
+            diagnosis.ok("the containers of this cluster are simulated: it needs no engine");
+        } else if (!dockerHost.isEmpty()) {
+            diagnosis.note("DOCKER_HOST is set: Pods run on " + dockerHost);
+        } else if (EngineSelector.acceptsConnections(DOCKER_SOCKET)) {
+            diagnosis.ok("Docker engine at " + DOCKER_SOCKET);
+        } else if (Files.exists(DOCKER_SOCKET) && !Files.isWritable(DOCKER_SOCKET)) {
+            diagnosis.problem(
+                    "you have no access to the Docker engine: sudo usermod -aG docker "
+                            + System.getProperty("user.name")
+                            + ", then log in again");
+        } else if (platform.isRoot()
+                && platform.isContainerHost()
+                && cluster.dockerHost() == null) {
+            diagnosis.ok("no Docker engine: Kaptan uses its embedded engine");
+        } else if (Files.exists(DOCKER_SOCKET) || cluster.dockerHost() != null) {
+            diagnosis.problem(
+                    "the Docker engine does not respond at " + DOCKER_SOCKET + ": start it");
+        } else {
+            diagnosis.problem(
+                    "no container engine: install Docker, run Kaptan as root on Linux, or use "
+                            + cluster.command("up")
+                            + " --engine simulated");
+        }
+    }
+
+    private void checkDisk() throws IOException {
+        var existing = cluster.directory();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        var disk = existing.toFile();
+        long free = disk.getUsableSpace();
+        long used = disk.getTotalSpace() - disk.getFreeSpace();
+        long percent = 100 * used / Math.max(1, used + free);
+        var advice = ": free up space, or choose another --data-dir";
+        if (free < MIN_FREE_BYTES) {
+            diagnosis.problem(
+                    "only %d MiB are free for %s%s"
+                            .formatted(free >> 20, cluster.directory(), advice));
+        } else if (percent >= EVICTION_PERCENT) {
+            diagnosis.problem(
+                    "the disk of %s is %d%% full, so nodes may report DiskPressure%s"
+                            .formatted(cluster.directory(), percent, advice));
+        } else {
+            diagnosis.ok("%d GiB are free for %s".formatted(free >> 30, cluster.directory()));
+        }
+        if (!Files.isWritable(existing)) {
+            diagnosis.problem(
+                    existing + " is not writable: make it writable, or choose another --data-dir");
+        }
+    }
+
+    private void checkClock() throws IOException {
+        long limit = Instant.now().plusSeconds(60).toEpochMilli();
+        for (var directory : List.of(cluster.layout().pki(), cluster.layout().run())) {
+            for (var name : DataDirectoryLayout.children(directory)) {
+                if (directory.resolve(name).toFile().lastModified() > limit) {
+                    diagnosis.problem(
+                            "the clock went backwards: %s was modified in the future. Set the clock, or certificates may not be valid yet"
+                                    .formatted(directory.resolve(name)));
+                    return;
+                }
+            }
+        }
+        diagnosis.ok("clock");
+    }
+
+    /**
+     * Warns if NO_PROXY lacks loopback. Go clients, such as kubectl and Helm, bypass the proxy
+     * anyway.
+     */
+    private void checkProxy() {
+        if (variable("HTTPS_PROXY").isEmpty()) {
+            return;
+        }
+        var exceptions = variable("NO_PROXY");
+        if (exceptions.matches("(.*,)?127\\.0\\.0\\.(1|0/8)(,.*)?|.*\\*.*")) {
+            diagnosis.ok("all programs reach the cluster without your proxy");
+        } else {
+            diagnosis.note(
+                    "curl and other clients, but not kubectl, would reach the cluster through your"
+                            + " proxy: export NO_PROXY=127.0.0.1,localhost"
+                            + (exceptions.isEmpty() ? "" : "," + exceptions));
+        }
+    }
+
+    private String variable(String name) {
+        return environment.getOrDefault(
+                name, environment.getOrDefault(name.toLowerCase(Locale.ROOT), ""));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.kaptan.cli.engine;
+
+import dev.kaptan.agent.volume.SafeTreeRemover;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.cri.CriRuntime;
+import dev.kaptan.runtime.docker.DockerRuntime;
+import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.host.HostMounts;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+
+/** Removes the containers and files that the Pods of a stopped node left behind. */
+public record StoppedNodeCleaner(Path dataDirectory, String node) {
+
+    public static final String NETWORK = "kaptan";
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private Path directory() {
+        return new DataDirectoryLayout(dataDirectory).nodeDirectories().resolve(node);
+    }
+
+    /** Removes the containers. If the engine does not respond, prints a warning and leaves them. */
+    public void removeFrom(NodeEngine engine) throws IOException {
+        try (var runtime = connect(engine)) {
+            if (runtime != null) {
+                // Select by Pod UID, because another cluster may have a node of this name on the
+                // same engine.
+                removeAll(
+                        runtime,
+                        Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods"))));
+            }
+        } catch (ContainerRuntimeException e) {
+            System.err.println(
+                    "kaptan: failed to remove the containers of " + node + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * Deletes the node's directory after unmounting everything below it, because mounts may expose
+     * host files.
+     */
+    public void deleteFiles() throws IOException {
+        HostMounts.unmountBelow(directory());
+        SafeTreeRemover.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
+    }
+
+    private @Nullable ContainerRuntime connect(NodeEngine engine) {
+        return switch (engine) {
+            case NodeEngine.Simulated _ -> null;
+            case NodeEngine.Docker docker ->
+                    DockerRuntime.of(
+                            DockerSettings.of(
+                                    node, docker.host(), NETWORK, docker.podRange().toString()));
+            case NodeEngine.Embedded(var place, var range) ->
+                    CriRuntime.connect(
+                            EmbeddedEngine.client(place, node, directory().resolve("logs"), range));
+        };
+    }
+
+    private static void removeAll(ContainerRuntime runtime, Set<String> pods) {
+        runtime.containers().parallelStream()
+                .filter(container -> pods.contains(container.pod().uid()))
+                .forEach(container -> {
+                    runtime.stopContainer(container.id(), GRACE);
+                    runtime.removeContainer(container.id());
+                });
+        for (var sandbox : runtime.sandboxes()) {
+            if (pods.contains(sandbox.pod().uid())) {
+                runtime.stopSandbox(sandbox.id());
+                runtime.removeSandbox(sandbox.id());
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.kaptan.cli.install;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.Platform;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Builds the command lines of a cluster's JVM and of its supervisor. */
+public record JvmCommandLineBuilder(Installation installation) {
+
+    /** The class that runs every command. */
+    public static final String MAIN_CLASS = "dev.kaptan.cli.Main";
+
+    /** The main class of the supervisor process. */
+    public static final String SUPERVISOR_CLASS = "dev.kaptan.cli.supervisor.SupervisorMain";
+
+    private static final List<String> OPTIONS =
+            List.of(
+                    "-XX:+UseSerialGC",
+                    "-XX:+UseCompactObjectHeaders",
+                    "-Xms48m",
+                    "-Xss512k",
+                    "-XX:+ExitOnOutOfMemoryError",
+                    "-XX:-UsePerfData",
+                    // With less inlining, C2 needs half the CPU time and its code is as fast.
+                    "-XX:MaxInlineLevel=6",
+                    "-XX:FreqInlineSize=80",
+                    "-XX:InlineSmallCode=800",
+                    // Shrink the heap after a full collection, to return memory to the operating
+                    // system.
+                    "-XX:MinHeapFreeRatio=10",
+                    "-XX:MaxHeapFreeRatio=30",
+                    "-XX:MarkSweepDeadRatio=0",
+                    "-XX:-ShrinkHeapInSteps",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    // Disable key stretching, which takes a tenth of startup; key stores exist only
+                    // in memory.
+                    "-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                    "-Dfile.encoding=UTF-8",
+                    "-Djava.awt.headless=true",
+                    // Allows Basic authentication at an HTTP proxy.
+                    "-Djdk.http.auth.tunneling.disabledSchemes=",
+                    // Five Spring contexts share one log, so none of them configures logging.
+                    "-Dorg.springframework.boot.logging.LoggingSystem=none");
+
+    /** Returns the command line up to and including the main class. */
+    public List<String> command(List<String> extraOptions) {
+        var command = new ArrayList<>(List.of(java().toString()));
+        command.addAll(OPTIONS);
+        if (Platform.current().isContainerHost()) {
+            command.add("-XX:TrimNativeHeapInterval=60000"); // needs glibc
+        }
+        command.add("-XX:TieredStopAtLevel=" + System.getenv().getOrDefault("KAPTAN_TIERED", "4"));
+        command.addAll(extraOptions);
+        command.addAll(List.of("-cp", installation.lib() + File.separator + "*", MAIN_CLASS));
+        return command;
+    }
+
+    /** Returns the supervisor's command line up to and including its main class. */
+    public List<String> supervisorCommand() throws IOException {
+        var classPath =
+                DataDirectoryLayout.children(installation.lib()).stream()
+                        .filter(jar ->
+                                jar.startsWith("kaptan-cli") || jar.startsWith("snakeyaml-engine-"))
+                        .map(jar -> installation.lib().resolve(jar).toString())
+                        .collect(Collectors.joining(File.pathSeparator));
+        return List.of(
+                java().toString(),
+                "-XX:+UseSerialGC",
+                "-Xms4m",
+                "-Xmx32m",
+                "-Xss256k",
+                "-Xint",
+                "-XX:-UsePerfData",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath,
+                SUPERVISOR_CLASS);
+    }
+
+    public static Path java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java");
+    }
+}

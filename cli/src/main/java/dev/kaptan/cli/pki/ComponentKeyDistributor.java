@@ -1,0 +1,82 @@
+package dev.kaptan.cli.pki;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives each service a directory with only the files that it reads. CA keys are not copied. A
+ * file's name is its path with {@code -} as the separator, such as {@code etcd-server.crt}.
+ */
+final class ComponentKeyDistributor {
+
+    private static final List<String> STATE =
+            List.of(
+                    "etcd/ca.crt",
+                    "etcd/server.crt",
+                    "etcd/server.key",
+                    "etcd/peer.crt",
+                    "etcd/peer.key");
+    private static final List<String> GATEWAY =
+            List.of(
+                    "ca.crt",
+                    "apiserver.crt",
+                    "apiserver.key",
+                    "sa.key",
+                    "sa.pub",
+                    "encryption.yaml",
+                    "etcd/ca.crt",
+                    "apiserver-etcd-client.crt",
+                    "apiserver-etcd-client.key",
+                    "apiserver-kubelet-client.crt",
+                    "apiserver-kubelet-client.key",
+                    "front-proxy-ca.crt",
+                    "front-proxy-client.crt",
+                    "front-proxy-client.key");
+
+    private final ClusterPki pki;
+
+    ComponentKeyDistributor(ClusterPki pki) {
+        this.pki = pki;
+    }
+
+    /**
+     * @param directory receives {@code state}, {@code gateway}, {@code scheduler}, {@code
+     *     controller} and {@code admin}; if there are nodes, also {@code network} and one
+     *     subdirectory per node name
+     */
+    void distribute(Path directory, List<String> nodes) throws IOException {
+        for (var service : files(nodes).entrySet()) {
+            for (var file : service.getValue()) {
+                var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
+                PemFiles.write(
+                        directory.resolve(service.getKey()).resolve(name),
+                        Files.readString(pki.file(file)));
+            }
+        }
+    }
+
+    /**
+     * Returns the files by service. Kubeconfigs are in the parent directory of the certificates.
+     */
+    private static Map<String, List<String>> files(List<String> nodes) {
+        var files = new LinkedHashMap<String, List<String>>();
+        files.put("state", STATE);
+        files.put("gateway", GATEWAY);
+        files.put("scheduler", List.of("../scheduler.conf"));
+        files.put("controller", List.of("../controller-manager.conf", "ca.crt"));
+        files.put("admin", List.of("../kubeconfig"));
+        if (!nodes.isEmpty()) {
+            files.put("network", List.of("../" + CertificateSubjects.NETWORK));
+        }
+        for (var node : nodes) {
+            var name = "kubelet-" + node;
+            files.put(
+                    node, List.of("../" + name + ".conf", name + ".crt", name + ".key", "ca.crt"));
+        }
+        return files;
+    }
+}

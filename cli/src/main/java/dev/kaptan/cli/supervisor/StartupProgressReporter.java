@@ -1,0 +1,13 @@
+package dev.kaptan.cli.supervisor;
+
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+
+import java.nio.file.Path;
+
+/** Reports the steps of a start, which {@code kaptan up} shows while it waits. */
+public record StartupProgressReporter(Path dataDirectory) {
+
+    public void report(String step) {
+        new SupervisorClient(new DataDirectoryLayout(dataDirectory)).reportProgress(step);
+    }
+}

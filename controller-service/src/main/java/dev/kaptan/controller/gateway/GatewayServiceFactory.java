@@ -1,0 +1,134 @@
+package dev.kaptan.controller.gateway;
+
+import dev.kaptan.client.gateway.GatewayProblem;
+import dev.kaptan.client.gateway.GatewayServiceMetadata;
+import dev.kaptan.client.gateway.ResolvedGateway;
+import dev.kaptan.client.meta.OwnerReferences;
+
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewaySpecAddress;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Builds the Service of type LoadBalancer that gives a Gateway its address. */
+final class GatewayServiceFactory {
+
+    private GatewayServiceFactory() {}
+
+    /**
+     * Returns the desired Service; null if no listener is served.
+     *
+     * @param existing the existing Service; null if there is none
+     */
+    static @Nullable Service desiredService(ResolvedGateway plan, @Nullable Service existing) {
+        var ports =
+                plan.served().stream()
+                        .map(each -> each.listener().getPort())
+                        .distinct()
+                        .sorted()
+                        .map(port -> port(port, existing))
+                        .toList();
+        if (ports.isEmpty()) {
+            return null;
+        }
+        var gateway = plan.gateway();
+        var key = GatewayServiceMetadata.keyOf(gateway);
+        return (existing == null ? new ServiceBuilder() : new ServiceBuilder(existing))
+                .editOrNewMetadata()
+                .withNamespace(key.namespace())
+                .withName(key.name())
+                .addToLabels(labels(gateway))
+                .addToAnnotations(annotations(gateway))
+                .withOwnerReferences(OwnerReferences.controllerReference(gateway))
+                .endMetadata()
+                .editOrNewSpec()
+                .withType("LoadBalancer")
+                .withExternalTrafficPolicy("Local") // preserves the client's source IP
+                .withLoadBalancerIP(requestedAddress(gateway))
+                .withPorts(ports)
+                .endSpec()
+                .build();
+    }
+
+    /** Keeps the fields that the API server has set on an existing port. */
+    private static ServicePort port(int number, @Nullable Service existing) {
+        return existing == null
+                ? named(number)
+                : existing.getSpec().getPorts().stream()
+                        .filter(each -> each.getPort() == number)
+                        .findFirst()
+                        .orElseGet(() -> named(number));
+    }
+
+    private static ServicePort named(int number) {
+        return new ServicePortBuilder().withName("port-" + number).withPort(number).build();
+    }
+
+    private static Map<String, String> labels(Gateway gateway) {
+        var infrastructure = gateway.getSpec().getInfrastructure();
+        var labels = new HashMap<String, String>();
+        if (infrastructure != null && infrastructure.getLabels() != null) {
+            labels.putAll(infrastructure.getLabels());
+        }
+        labels.putAll(GatewayServiceMetadata.labelsOf(gateway));
+        return labels;
+    }
+
+    private static Map<String, String> annotations(Gateway gateway) {
+        var infrastructure = gateway.getSpec().getInfrastructure();
+        return infrastructure == null || infrastructure.getAnnotations() == null
+                ? Map.of()
+                : infrastructure.getAnnotations();
+    }
+
+    /** Returns the address that the user requested, or null. */
+    private static @Nullable String requestedAddress(Gateway gateway) {
+        return gateway.getSpec().getAddresses().stream()
+                .map(GatewaySpecAddress::getValue)
+                .filter(value -> value != null && !value.isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the address assigned to the Service; null if there is none or it is no longer the
+     * requested one.
+     */
+    static @Nullable String assignedAddress(Gateway gateway, @Nullable Service service) {
+        var status = service == null ? null : service.getStatus();
+        List<LoadBalancerIngress> ingress =
+                status == null || status.getLoadBalancer() == null
+                        ? List.of()
+                        : status.getLoadBalancer().getIngress();
+        var desired = requestedAddress(gateway);
+        return ingress.stream()
+                .map(LoadBalancerIngress::getIp)
+                .filter(Objects::nonNull)
+                .filter(ip -> desired == null || desired.equals(ip))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns why a Gateway has no address. */
+    static GatewayProblem missingAddressProblem(Gateway gateway) {
+        var desired = requestedAddress(gateway);
+        var key = GatewayServiceMetadata.keyOf(gateway);
+        return desired == null
+                ? new GatewayProblem(
+                        "AddressNotAssigned", "Service %s has no address yet".formatted(key))
+                : new GatewayProblem(
+                        "AddressNotUsable",
+                        "Service %s did not get the address %s; see its events"
+                                .formatted(key, desired));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.kaptan.controller.persistentvolume;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+
+import org.jspecify.annotations.Nullable;
+
+/** One action in the plan for a claim or a volume. */
+sealed interface VolumeSyncStep {
+
+    /** Assigns the default StorageClass to the claim. */
+    record SetClass(PersistentVolumeClaim claim, String name) implements VolumeSyncStep {}
+
+    /** Reserves the volume for this claim by setting its claimRef. */
+    record SetClaimRef(PersistentVolume volume, PersistentVolumeClaim claim)
+            implements VolumeSyncStep {}
+
+    /** Binds the claim to this volume permanently. */
+    record BindClaim(PersistentVolumeClaim claim, String volume) implements VolumeSyncStep {}
+
+    /**
+     * Sets the claim's phase.
+     *
+     * @param volume the volume whose capacity and access modes the status shows; null for none
+     */
+    record SetClaimPhase(
+            PersistentVolumeClaim claim, String phase, @Nullable PersistentVolume volume)
+            implements VolumeSyncStep {}
+
+    /** Annotates the claim with its provisioner, which external provisioners wait for. */
+    record AnnotateProvisioner(PersistentVolumeClaim claim, String provisioner)
+            implements VolumeSyncStep {}
+
+    /**
+     * Provisions a volume of the built-in class.
+     *
+     * @param node the node to create it on; null if no Pod uses the claim yet
+     */
+    record Provision(PersistentVolumeClaim claim, StorageClass storageClass, @Nullable String node)
+            implements VolumeSyncStep {}
+
+    /**
+     * Deletes the data copied for a terminating claim, then removes its finalizer.
+     *
+     * @param node the node that has the copy; null for none
+     */
+    record AbandonCopy(PersistentVolumeClaim claim, @Nullable String node)
+            implements VolumeSyncStep {}
+
+    /** Removes the populating finalizer once the claim has its volume. */
+    record RemovePopulatingFinalizer(PersistentVolumeClaim claim) implements VolumeSyncStep {}
+
+    /** Expands a volume of the built-in class to the size that its claim requests. */
+    record ExpandVolume(PersistentVolume volume, Quantity size) implements VolumeSyncStep {}
+
+    /** Sets the volume's phase. */
+    record SetVolumePhase(PersistentVolume volume, String phase, String message)
+            implements VolumeSyncStep {}
+
+    /**
+     * Unbinds the volume from its claim.
+     *
+     * @param entirely whether to remove the whole claimRef; false keeps the name of a claim that a
+     *     user pre-bound
+     */
+    record UnbindVolume(PersistentVolume volume, boolean entirely) implements VolumeSyncStep {}
+
+    /** Adds or removes the finalizer that keeps a volume until its directory is deleted. */
+    record SetProvisionerFinalizer(PersistentVolume volume, boolean present)
+            implements VolumeSyncStep {}
+
+    /** Deletes a volume of the built-in class and its data. */
+    record DeleteVolume(PersistentVolume volume) implements VolumeSyncStep {}
+
+    /** Records an Event. */
+    record RecordEvent(HasMetadata object, boolean warning, String reason, String message)
+            implements VolumeSyncStep {}
+
+    /** Returns whether the step calls a node, which may be slow. */
+    default boolean callsNode() {
+        return this instanceof Provision
+                || this instanceof AbandonCopy
+                || this instanceof DeleteVolume;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.api.model.custom.value;
+
+import com.google.re2j.Pattern;
+
+import java.nio.charset.StandardCharsets;
+
+/** Checks the URI, email and hostname formats as upstream's libraries do. */
+final class UriEmailHostnameFormats {
+
+    private static final Pattern BAD_ESCAPE = Pattern.compile("%([^0-9a-fA-F]|.[^0-9a-fA-F]|.?$)");
+    private static final Pattern SCHEME = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*:");
+    private static final Pattern AUTHORITY =
+            Pattern.compile("^([^@\\s]*@)?(\\[[0-9a-fA-F:.%]+\\]|[^\\s\\[\\]:<>\"]*)(:\\d*)?$");
+
+    private static final String ATOM = "[^\\s\\x00-\\x1f()<>\\[\\]:;@\\\\,.\"]+";
+    private static final String ATOMS = ATOM + "(\\." + ATOM + ")*";
+    private static final String MAILBOX =
+            "(" + ATOMS + "|\"([^\"\\\\]|\\\\.)+\")@(" + ATOMS + "|\\[[^\\]\\s]+\\])";
+    private static final Pattern EMAIL =
+            Pattern.compile(
+                    "^\\s*("
+                            + MAILBOX
+                            + "|(\"([^\"\\\\]|\\\\.)*\"|[^<>@,;:\"]*)\\s*<\\s*"
+                            + MAILBOX
+                            + "\\s*>)\\s*$");
+
+    private static final String SIGN = "[a-zA-Z0-9\\p{S}\\p{L}]";
+    private static final String INNER = "[a-zA-Z0-9\\p{S}\\p{L}-]{0,61}";
+    private static final Pattern HOST =
+            Pattern.compile(
+                    "^(%1$s-?%1$s{0,62}|(%1$s(%2$s%1$s)?\\.)+%1$s(-?%1$s){1,62})$"
+                            .formatted(SIGN, INNER));
+
+    private static final int MAX_HOST_LENGTH = 255;
+    private static final int MAX_LABEL_LENGTH = 63;
+
+    private UriEmailHostnameFormats() {}
+
+    /** Accepts a URI with a scheme or an absolute path, as in an HTTP request line. */
+    static boolean isUri(String text) {
+        boolean control = text.chars().anyMatch(c -> c < ' ' || c == 0x7f);
+        if (text.isEmpty() || control || BAD_ESCAPE.matcher(text).find()) {
+            return false;
+        }
+        if (text.startsWith("/") || text.equals("*")) {
+            return !text.startsWith("//") || hasAuthority(text);
+        }
+        if (!SCHEME.matcher(text).find()) {
+            return false;
+        }
+        String rest = text.substring(text.indexOf(':') + 1);
+        return !rest.startsWith("//") || hasAuthority(rest);
+    }
+
+    private static boolean hasAuthority(String text) {
+        return AUTHORITY.matcher(text.substring(2).split("[/?]", 2)[0]).find();
+    }
+
+    static boolean isEmail(String text) {
+        return EMAIL.matcher(text).find();
+    }
+
+    static boolean isHostname(String text) {
+        if (!HOST.matcher(text).find() || bytes(text) > MAX_HOST_LENGTH) {
+            return false;
+        }
+        for (String label : text.split("\\.", -1)) {
+            if (bytes(label) > MAX_LABEL_LENGTH) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

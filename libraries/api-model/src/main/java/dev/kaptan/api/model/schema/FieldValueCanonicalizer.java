@@ -1,0 +1,146 @@
+package dev.kaptan.api.model.schema;
+
+import dev.kaptan.api.model.json.GoValueNormalizer;
+import dev.kaptan.api.model.quantity.Quantity;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Rewrites quantities and timestamps in upstream's canonical form: {@code 0.5} becomes {@code
+ * 500m}, and {@code 2026-01-01T02:00:00+02:00} becomes {@code 2026-01-01T00:00:00Z}. A null in a
+ * map or list becomes the zero value, so {@code tier:} is a label with the value {@code ""}. Empty
+ * fields that upstream omits are dropped.
+ */
+public final class FieldValueCanonicalizer {
+
+    private static final DateTimeFormatter SECONDS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
+    private static final DateTimeFormatter MICROS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
+
+    /**
+     * The fields that upstream writes for every condition, even if empty. Clients compare them
+     * without a null check.
+     */
+    private static final List<String> CONDITION_FIELDS = List.of("type", "status");
+
+    private FieldValueCanonicalizer() {}
+
+    /**
+     * Rewrites {@code tree} in place. It must have passed {@link FieldTypeChecker} and have no null
+     * fields.
+     */
+    public static void apply(ObjectNode tree, Schema schema) {
+        Iterator<Map.Entry<String, JsonNode>> entries = tree.properties().iterator();
+        while (entries.hasNext()) {
+            Map.Entry<String, JsonNode> entry = entries.next();
+            Schema property = schema.property(entry.getKey());
+            Schema child = property != null ? property : schema.additionalProperties();
+            if (property != null
+                    && isEmpty(entry.getValue())
+                    && schema.omitsEmpty(entry.getKey())) {
+                entries.remove();
+            } else if (property == null && isQuantity(child)) {
+                entry.setValue(resourceAmount(entry.getValue()));
+            } else if (child != null) {
+                entry.setValue(value(entry.getValue(), child));
+            }
+        }
+        if (schema.definition().endsWith("Condition")) {
+            for (String field : CONDITION_FIELDS) {
+                if (schema.required().contains(field) && !tree.has(field)) {
+                    tree.put(field, "");
+                }
+            }
+        }
+    }
+
+    private static boolean isQuantity(@Nullable Schema schema) {
+        return schema != null && GoTypeNames.simpleName(schema.definition()).equals("Quantity");
+    }
+
+    /** Quantities in resource lists are rounded to milli-units. */
+    private static JsonNode resourceAmount(JsonNode value) {
+        String text = value.isNull() ? "0" : quantityText(value);
+        return text(value, Quantity.parse(text).roundedToMilli().toString());
+    }
+
+    private static boolean isEmpty(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING -> value.stringValue().isEmpty();
+            case BOOLEAN -> !value.booleanValue();
+            case NUMBER -> value.decimalValue().signum() == 0;
+            case ARRAY, OBJECT -> value.isEmpty();
+            default -> false;
+        };
+    }
+
+    private static JsonNode value(JsonNode value, Schema schema) {
+        if (value.isNull()) {
+            JsonNode empty = GoZeroValue.of(schema);
+            if (empty instanceof ObjectNode object) {
+                apply(object, schema);
+            }
+            return empty;
+        }
+        if (value instanceof ObjectNode object) {
+            apply(object, schema);
+        } else if (value instanceof ArrayNode array) {
+            elements(array, schema.items());
+        } else if (schema.type() == Schema.ValueType.STRING && !schema.definition().isEmpty()) {
+            return scalar(value, GoTypeNames.simpleName(schema.definition()));
+        } else if (schema.format().equals("byte")) {
+            return text(value, GoBase64.canonical(value.asString("")));
+        }
+        return value;
+    }
+
+    private static void elements(ArrayNode array, @Nullable Schema items) {
+        if (items != null) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, value(array.get(i), items));
+            }
+        }
+    }
+
+    private static JsonNode scalar(JsonNode value, String type) {
+        String text = type.equals("Quantity") ? quantityText(value) : value.asString("");
+        String canonical =
+                switch (type) {
+                    case "Quantity" -> Quantity.parse(text).toString();
+                    case "Time" -> time(text, SECONDS);
+                    case "MicroTime" -> time(text, MICROS);
+                    default -> text;
+                };
+        return text(value, canonical);
+    }
+
+    private static JsonNode text(JsonNode value, String canonical) {
+        boolean same = value.isString() && canonical.equals(value.stringValue());
+        return same ? value : JsonNodeFactory.instance.stringNode(canonical);
+    }
+
+    /** Returns a JSON string or number as text for quantity parsing. */
+    static String quantityText(JsonNode value) {
+        if (!value.isNumber()) {
+            return value.isString() ? value.stringValue().strip() : "?";
+        }
+        return GoValueNormalizer.format(value.decimalValue());
+    }
+
+    private static String time(String text, DateTimeFormatter format) {
+        return OffsetDateTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC).format(format);
+    }
+}

@@ -1,0 +1,265 @@
+package dev.kaptan.cel;
+
+import dev.kaptan.cel.program.CelProgram;
+import dev.kaptan.cel.value.CelException;
+import dev.kaptan.cel.value.CostBudget;
+import dev.kaptan.cel.value.CostExceededException;
+import dev.kaptan.cel.value.OptionalValue;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Evaluates a schema's rules against one object, within a shared cost budget. */
+final class RuleEvaluator {
+
+    private static final long PER_CALL_LIMIT = 1_000_000;
+    private static final long PER_OBJECT_BUDGET = 10_000_000;
+    private static final int MAX_MESSAGE_LENGTH = 5 * 1024;
+    private static final String OUT_OF_BUDGET =
+            "failed due to running out of cost budget, no further validation rules will be run";
+
+    /** Aborts the evaluation when the budget is exhausted. The error is already recorded. */
+    private static final class BudgetExhaustedException extends RuntimeException {
+        BudgetExhaustedException() {
+            super("stopped", null, false, false);
+        }
+    }
+
+    private final RuleViolationCollector errors = new RuleViolationCollector();
+    private long remainingBudget = PER_OBJECT_BUDGET;
+
+    private RuleEvaluator() {}
+
+    static RuleViolationCollector of(RuleTree rules, JsonNode object, @Nullable JsonNode old) {
+        var run = new RuleEvaluator();
+        try {
+            run.visit(rules, "", new CorrelatedValue(object, old, rules.type(), null), object);
+        } catch (BudgetExhaustedException exhaustedException) {
+            // Skip the remaining rules. The budget error is already recorded.
+        }
+        return run.errors;
+    }
+
+    private void visit(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+        if (value.isNull()) {
+            return;
+        }
+        if (!tree.rules().isEmpty()) {
+            applyAll(tree, path, correlation, value);
+        }
+        tree.allOf().forEach(more -> visit(more, path, correlation, value));
+        RuleTree elements = tree.elements();
+        if (value.isArray() && elements != null) {
+            visitList(tree, elements, path, correlation, value);
+        } else if (value.isObject()) {
+            visitObject(tree, path, correlation, value);
+        }
+    }
+
+    private void visitObject(
+            RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+        boolean atomic = tree.schema().path("x-kubernetes-map-type").asString("").equals("atomic");
+        JsonNode old = atomic ? null : correlation.old();
+        RuleTree elements = tree.elements();
+        for (var property : value.properties()) {
+            String name = property.getKey();
+            RuleTree branch = elements != null ? elements : tree.properties().get(name);
+            if (branch != null) {
+                String step =
+                        elements != null ? "[" + name + "]" : path.isEmpty() ? name : "." + name;
+                JsonNode part = property.getValue();
+                visit(
+                        branch,
+                        path + step,
+                        new CorrelatedValue(
+                                part,
+                                old == null ? null : old.get(name),
+                                branch.type(),
+                                correlation),
+                        part);
+            }
+        }
+    }
+
+    private void visitList(
+            RuleTree tree,
+            RuleTree elements,
+            String path,
+            CorrelatedValue correlation,
+            JsonNode list) {
+        Map<List<JsonNode>, JsonNode> before = new HashMap<>();
+        List<String> keys = mapKeys(tree);
+        JsonNode old = correlation.old();
+        if (!keys.isEmpty() && old != null) {
+            old.forEach(element -> before.put(key(element, keys), element));
+        }
+        int index = 0;
+        for (JsonNode element : list) {
+            JsonNode match = keys.isEmpty() ? null : before.get(key(element, keys));
+            visit(
+                    elements,
+                    path + "[" + index++ + "]",
+                    new CorrelatedValue(element, match, elements.type(), correlation),
+                    element);
+        }
+    }
+
+    /**
+     * Returns the keys that correlate list elements with old ones, or an empty list if there are
+     * none.
+     */
+    private static List<String> mapKeys(RuleTree tree) {
+        return tree.schema().path("x-kubernetes-list-type").asString("").equals("map")
+                ? tree.schema()
+                        .path("x-kubernetes-list-map-keys")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList()
+                : List.of();
+    }
+
+    private static List<JsonNode> key(JsonNode element, List<String> keys) {
+        var key = new ArrayList<JsonNode>();
+        keys.forEach(name -> key.add(element.path(name)));
+        return key;
+    }
+
+    private void applyAll(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+        String type = tree.schema().path("type").asString("");
+        if (remainingBudget <= 0) {
+            stop(path, type, "validation " + OUT_OF_BUDGET);
+        }
+        JsonNode old = correlation.old();
+        Object self;
+        Object oldSelf;
+        try {
+            self = tree.type().valueOf(value);
+            oldSelf = old == null || old.isNull() ? null : tree.type().valueOf(old);
+        } catch (CelException e) {
+            errors.addEvaluationError(path, type, String.valueOf(e.getMessage()));
+            return;
+        }
+        for (CompiledRule rule : tree.rules()) {
+            if (rule.error() != null) {
+                errors.addEvaluationError(path, type, "rule compile error: " + rule.error());
+            } else if (oldSelf != null
+                    || !rule.usesOldSelf()
+                    || rule.declaration().isOldSelfOptional()) {
+                boolean ratcheted = !rule.usesOldSelf() && correlation.isUnchanged();
+                apply(tree, rule, path, value, variables(rule, self, oldSelf), ratcheted);
+            }
+        }
+    }
+
+    private static Map<String, Object> variables(
+            CompiledRule rule, Object self, @Nullable Object oldSelf) {
+        if (rule.declaration().isOldSelfOptional()) {
+            return Map.of(
+                    CompiledRule.SELF, self, CompiledRule.OLD_SELF, new OptionalValue(oldSelf));
+        }
+        return oldSelf == null
+                ? Map.of(CompiledRule.SELF, self)
+                : Map.of(CompiledRule.SELF, self, CompiledRule.OLD_SELF, oldSelf);
+    }
+
+    private void apply(
+            RuleTree tree,
+            CompiledRule rule,
+            String path,
+            JsonNode value,
+            Map<String, Object> variables,
+            boolean ratcheted) {
+        String type = tree.schema().path("type").asString("");
+        String label = rule.declaration().label();
+        try {
+            if (Boolean.TRUE.equals(evaluate(rule.program(), variables, path, type))) {
+                return;
+            }
+        } catch (CostExceededException e) {
+            stop(
+                    path,
+                    type,
+                    "'"
+                            + e.getMessage()
+                            + "': no further validation rules will be run due to call cost exceeds"
+                            + " limit for rule: "
+                            + label);
+        } catch (CelException e) {
+            String message = String.valueOf(e.getMessage());
+            errors.addEvaluationError(
+                    path,
+                    type,
+                    message.startsWith("no such overload")
+                            ? "'"
+                                    + message
+                                    + "': call arguments did not match a supported operator,"
+                                    + " function or macro signature for rule: "
+                                    + label
+                            : message + " evaluating rule: " + label);
+            return;
+        }
+        String field = RuleFieldPath.resolve(rule.declaration().fieldPath(), tree.schema());
+        String place =
+                field == null || field.isEmpty()
+                        ? path
+                        : path.isEmpty() ? field : path + "." + field;
+        errors.addViolation(
+                place, value, rule.declaration(), message(rule, variables, path, type), ratcheted);
+    }
+
+    private @Nullable Object evaluate(
+            @Nullable CelProgram program, Map<String, Object> variables, String path, String type) {
+        if (program == null) {
+            return null;
+        }
+        var budget = new CostBudget(Math.min(PER_CALL_LIMIT, remainingBudget));
+        try {
+            return program.evaluate(variables, budget);
+        } catch (CostExceededException e) {
+            if (remainingBudget < PER_CALL_LIMIT) {
+                stop(path, type, "validation " + OUT_OF_BUDGET);
+            }
+            throw e;
+        } finally {
+            remainingBudget -= budget.cost();
+        }
+    }
+
+    /**
+     * Returns the result of the message expression if it is a non-empty single line, otherwise the
+     * static message.
+     */
+    private String message(
+            CompiledRule rule, Map<String, Object> variables, String path, String type) {
+        String plain = rule.declaration().messageOrDefault();
+        try {
+            Object message = evaluate(rule.message(), variables, path, type);
+            String text = message instanceof String output ? output.strip() : "";
+            boolean good =
+                    !text.isEmpty() && text.length() <= MAX_MESSAGE_LENGTH && !text.contains("\n");
+            return good ? text : plain;
+        } catch (CelException failed) {
+            return plain;
+        } catch (CostExceededException expensive) {
+            errors.addEvaluationError(
+                    path,
+                    type,
+                    "no further validation rules will be run due to call cost exceeds limit for"
+                            + " messageExpression: \""
+                            + rule.declaration().messageExpression()
+                            + "\"");
+            throw new BudgetExhaustedException();
+        }
+    }
+
+    private void stop(String path, String type, String detail) {
+        errors.addEvaluationError(path, type, detail);
+        throw new BudgetExhaustedException();
+    }
+}

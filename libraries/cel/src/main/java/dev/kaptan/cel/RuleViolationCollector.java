@@ -1,0 +1,64 @@
+package dev.kaptan.cel;
+
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects rule violations with upstream's messages. Ratcheted violations become warnings. */
+final class RuleViolationCollector {
+
+    private final List<Cause> causes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    List<Cause> causes() {
+        return causes;
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Adds an evaluation error. As upstream, it shows the type instead of the value. */
+    void addEvaluationError(String path, String type, String detail) {
+        var errors = new FieldErrors();
+        errors.invalid(formatPath(path), type, detail);
+        causes.addAll(errors.causes());
+    }
+
+    /** Adds a rule violation. */
+    void addViolation(
+            String path, JsonNode value, ValidationRule rule, String detail, boolean ratcheted) {
+        Cause cause = cause(formatPath(path), value, rule, detail);
+        if (ratcheted) {
+            warnings.add(cause.field() + ": " + cause.message());
+        } else {
+            causes.add(cause);
+        }
+    }
+
+    private static Cause cause(String path, JsonNode value, ValidationRule rule, String detail) {
+        String scalar = value.isContainer() ? "" : " " + value;
+        return switch (rule.reason()) {
+            case "FieldValueForbidden" ->
+                    new Cause("FieldValueForbidden", "Forbidden: " + detail, path);
+            case "FieldValueRequired" ->
+                    new Cause("FieldValueRequired", "Required value: " + detail, path);
+            case "FieldValueDuplicate" ->
+                    new Cause("FieldValueDuplicate", "Duplicate value:" + scalar, path);
+            case null, default ->
+                    new Cause(
+                            "FieldValueInvalid",
+                            "Invalid value:" + scalar + (scalar.isEmpty() ? " " : ": ") + detail,
+                            path);
+        };
+    }
+
+    /** Returns the path, or {@code <nil>} if it is empty, as upstream prints it. */
+    private static String formatPath(String path) {
+        return path.isEmpty() ? "<nil>" : path;
+    }
+}

@@ -1,0 +1,70 @@
+package dev.kaptan.cel.program;
+
+import com.google.common.collect.ImmutableSet;
+
+import dev.cel.common.CelValidationException;
+import dev.cel.common.CelValidationResult;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.CelStruct;
+import dev.cel.common.ast.CelExprVisitor;
+import dev.cel.common.types.CelType;
+import dev.cel.common.types.SimpleType;
+import dev.cel.common.types.StructType;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Derives the object types that an expression constructs: {@code JSONPatch}, and types such as
+ * {@code Object.spec}, which have any fields that the expression sets. The target's schema is not
+ * consulted.
+ */
+final class ConstructedTypeCollector extends CelExprVisitor {
+
+    private static final String PATCH = "JSONPatch";
+    private static final String OBJECT = "Object";
+
+    private final Map<String, Set<String>> fields = new HashMap<>();
+
+    private ConstructedTypeCollector() {}
+
+    /** Returns the types by name, or an empty map if the expression has a syntax error. */
+    static Map<String, CelType> of(CelValidationResult parsed) {
+        var visitor = new ConstructedTypeCollector();
+        try {
+            visitor.visit(parsed.getAst().getExpr());
+        } catch (CelValidationException invalid) {
+            return Map.of();
+        }
+        var types = new HashMap<String, CelType>();
+        types.put(PATCH, patch());
+        visitor.fields.forEach((name, set) ->
+                types.put(
+                        name,
+                        StructType.create(
+                                name,
+                                ImmutableSet.copyOf(set),
+                                field -> Optional.of(SimpleType.DYN))));
+        return types;
+    }
+
+    private static CelType patch() {
+        return StructType.create(
+                PATCH,
+                ImmutableSet.of("op", "path", "from", "value"),
+                field -> Optional.of(field.equals("value") ? SimpleType.DYN : SimpleType.STRING));
+    }
+
+    @Override
+    protected void visit(CelExpr expr, CelStruct struct) {
+        String name = struct.messageName();
+        if (name.equals(OBJECT) || name.startsWith(OBJECT + ".")) {
+            Set<String> known = fields.computeIfAbsent(name, absent -> new HashSet<>());
+            struct.entries().forEach(entry -> known.add(entry.fieldKey()));
+        }
+        super.visit(expr, struct);
+    }
+}

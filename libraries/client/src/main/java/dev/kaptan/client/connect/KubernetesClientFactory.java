@@ -1,0 +1,184 @@
+package dev.kaptan.client.connect;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+import io.fabric8.kubernetes.client.http.TlsVersion;
+import io.fabric8.kubernetes.client.utils.ImpersonatorInterceptor;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Creates a component's API server client; one is enough for a process. Clients validate names
+ * ({@link PathSegments}) and limit the size and duration of responses.
+ */
+public final class KubernetesClientFactory {
+    private static final String REQUESTS = "REQUESTS";
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final ResponseLimitInterceptor LIMITS =
+            ResponseLimitInterceptor.forHeap(REQUEST_TIMEOUT);
+
+    /**
+     * Shared because deserializers are built on first use, which takes longer than most requests.
+     */
+    private static final KubernetesSerialization SHARED = new NullTolerantSerialization();
+
+    private KubernetesClientFactory() {}
+
+    /**
+     * Opens a client without contacting the server, which may therefore start later.
+     *
+     * @param component the caller's name in the server's audit log, such as {@code scheduler}
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed; the message
+     *     names the file
+     */
+    public static KubernetesClient open(Credentials credentials, String component) {
+        return open(credentials, component, new Interceptor() {});
+    }
+
+    /**
+     * Opens a client whose requests pass through an interceptor.
+     *
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed
+     */
+    public static KubernetesClient open(
+            Credentials credentials, String component, Interceptor requests) {
+        var config = configure(credentials);
+        config.setUserAgent("kaptan-" + component + "/" + version());
+        config.setOnlyHttpWatches(true);
+        config.setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis());
+        config.setRequestTimeout((int) REQUEST_TIMEOUT.toMillis());
+        // Disables fabric8's retries, so that the work queue sees the error and backs off per key.
+        config.setRequestRetryBackoffLimit(0);
+        config.setClientKeyAlgo(keyAlgorithm(config));
+        config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
+        disableTokenRefresh(config);
+        return NameValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withHttpClientBuilderConsumer(http ->
+                                http.addOrReplaceInterceptor(ResponseLimitInterceptor.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(REQUESTS, requests))
+                        .withKubernetesSerialization(SHARED)
+                        .build());
+    }
+
+    /**
+     * Opens a second connection to the same server without credentials. The first connection's
+     * request interceptor also applies to it.
+     *
+     * @param users sets the credentials of each request, replacing fabric8's impersonation headers
+     */
+    public static KubernetesClient withoutCredentials(KubernetesClient client, Interceptor users) {
+        var config =
+                new ConfigBuilder(client.getConfiguration())
+                        .withClientCertFile(null)
+                        .withClientCertData(null)
+                        .withClientKeyFile(null)
+                        .withClientKeyData(null)
+                        .withUsername(null)
+                        .withPassword(null)
+                        .build();
+        return NameValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withKubernetesSerialization(client.getKubernetesSerialization())
+                        .withHttpClientBuilderConsumer(http ->
+                                http.addOrReplaceInterceptor(ImpersonatorInterceptor.NAME, users)
+                                        .addOrReplaceInterceptor(
+                                                TokenRefreshInterceptor.NAME, new Interceptor() {})
+                                        .addOrReplaceInterceptor(
+                                                ResponseLimitInterceptor.NAME, LIMITS)
+                                        .addOrReplaceInterceptor(REQUESTS, requestsOf(client)))
+                        .build());
+    }
+
+    private static Interceptor requestsOf(KubernetesClient client) {
+        return client.getHttpClient().newBuilder()
+                        instanceof StandardHttpClientBuilder<?, ?, ?> same
+                ? same.getInterceptors().getOrDefault(REQUESTS, new Interceptor() {})
+                : new Interceptor() {};
+    }
+
+    /**
+     * Disables token refresh for clients that have only a certificate. After a minute, fabric8
+     * would otherwise parse the kubeconfig again for every request.
+     */
+    private static void disableTokenRefresh(Config config) {
+        boolean certificate =
+                config.getClientCertData() != null || config.getClientCertFile() != null;
+        boolean token =
+                config.getOauthToken() != null
+                        || config.getAutoOAuthToken() != null
+                        || config.getAuthProvider() != null;
+        if (certificate && !token) {
+            config.setOauthTokenProvider(() -> null);
+        }
+    }
+
+    private static Config configure(Credentials credentials) {
+        return switch (credentials) {
+            case Credentials.Kubeconfig(Path file) -> kubeconfig(file);
+            case Credentials.Explicit explicit -> explicit(explicit);
+        };
+    }
+
+    private static Config kubeconfig(Path file) {
+        requireReadable("kubeconfig", file);
+        try {
+            return Config.fromKubeconfig(file.toFile());
+        } catch (RuntimeException malformed) {
+            throw new UnusableCredentialsException(
+                    "kubeconfig " + file + " does not parse: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private static Config explicit(Credentials.Explicit explicit) {
+        // Starts from an empty config, so that only the explicit credentials apply.
+        var builder = new ConfigBuilder(Config.empty()).withMasterUrl(explicit.master());
+        return builder.withCaCertFile(readable("CA", explicit.ca()))
+                .withClientCertFile(readable("client certificate", explicit.certificate()))
+                .withClientKeyFile(readable("client key", explicit.key()))
+                .withOauthToken(explicit.token())
+                .build();
+    }
+
+    private static @Nullable String keyAlgorithm(Config config) {
+        try {
+            return KeyAlgorithmDetector.of(config);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new UnusableCredentialsException(
+                    "the client key cannot be read: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static @Nullable String readable(String what, @Nullable Path file) {
+        if (file == null) {
+            return null;
+        }
+        requireReadable(what, file);
+        return file.toString();
+    }
+
+    private static void requireReadable(String what, Path file) {
+        if (!Files.isReadable(file)) {
+            throw new UnusableCredentialsException(what + " file " + file + " cannot be read");
+        }
+    }
+
+    private static String version() {
+        var version = KubernetesClientFactory.class.getPackage().getImplementationVersion();
+        return version == null ? "dev" : version;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kaptan.client.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+
+class KeyAlgorithmDetectorTest {
+    private static String pkcs8(String algorithm, int size) throws Exception {
+        var generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(size);
+        var key = generator.generateKeyPair().getPrivate().getEncoded();
+        return "-----BEGIN PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder().encodeToString(key)
+                + "\n-----END PRIVATE KEY-----\n";
+    }
+
+    @Test
+    void distinguishesPkcs8EcAndRsaKeys() throws Exception {
+        assertThat(KeyAlgorithmDetector.of(pkcs8("EC", 256))).isEqualTo("EC");
+        assertThat(KeyAlgorithmDetector.of(pkcs8("RSA", 2048))).isEqualTo("RSA");
+    }
+
+    @Test
+    void trustsLegacyPemHeaders() {
+        assertThat(KeyAlgorithmDetector.of("-----BEGIN EC PRIVATE KEY-----")).isEqualTo("EC");
+        assertThat(KeyAlgorithmDetector.of("-----BEGIN RSA PRIVATE KEY-----")).isEqualTo("RSA");
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.agent.boot.network;
+
+import dev.kaptan.agent.container.SandboxSpecFactory;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.network.proxy.PodHostPort;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
+
+/**
+ * Reports changes to the host ports of a node's Pods. Only Pods that have an IP address and have
+ * not terminated hold ports.
+ *
+ * @param hostAddress address for ports without a hostIP; null for all addresses
+ * @param sink receives a Pod's UID and all of its ports
+ */
+public record HostPortChangeNotifier(
+        @Nullable String hostAddress, BiConsumer<String, List<PodHostPort>> sink)
+        implements InformerEventHandler<Pod> {
+
+    @Override
+    public void added(Pod pod) {
+        report(pod, List.of(), ports(pod));
+    }
+
+    @Override
+    public void updated(Pod before, Pod after) {
+        if (before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
+            report(after, ports(before), ports(after));
+        } else {
+            deleted(before);
+            added(after);
+        }
+    }
+
+    @Override
+    public void deleted(Pod last) {
+        report(last, ports(last), List.of());
+    }
+
+    private void report(Pod pod, List<PodHostPort> before, List<PodHostPort> after) {
+        if (!before.equals(after)) {
+            sink.accept(pod.getMetadata().getUid(), after);
+        }
+    }
+
+    private List<PodHostPort> ports(Pod pod) {
+        var status = pod.getStatus();
+        if (status == null
+                || status.getPodIP() == null
+                || "Succeeded".equals(status.getPhase())
+                || "Failed".equals(status.getPhase())
+                || Boolean.TRUE.equals(pod.getSpec().getHostNetwork())) {
+            return List.of();
+        }
+        return SandboxSpecFactory.ports(pod, hostAddress).stream()
+                .map(port ->
+                        new PodHostPort(
+                                port.protocol().name().toLowerCase(Locale.ROOT),
+                                port.hostIp(),
+                                port.hostPort(),
+                                status.getPodIP(),
+                                port.containerPort()))
+                .toList();
+    }
+}

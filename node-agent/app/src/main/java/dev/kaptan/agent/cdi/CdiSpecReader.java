@@ -1,0 +1,110 @@
+package dev.kaptan.agent.cdi;
+
+import dev.kaptan.agent.reference.PodConfigException;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The host's CDI specifications, in JSON or YAML files. They are read on every use, because drivers
+ * write one for a Pod and delete it afterwards.
+ */
+public final class CdiSpecReader {
+    private static final Logger LOG = LoggerFactory.getLogger(CdiSpecReader.class);
+
+    private final List<Path> directories;
+
+    /**
+     * @param directories later directories take precedence
+     */
+    public CdiSpecReader(List<Path> directories) {
+        this.directories = List.copyOf(directories).reversed();
+    }
+
+    private record DeviceMatch(Path file, JsonNode spec, JsonNode device) {}
+
+    /**
+     * Returns the container edits of a device and of its whole specification.
+     *
+     * @throws PodConfigException if the device is unknown or defined in two files of one directory
+     */
+    List<CdiContainerEdits> edits(String name) {
+        for (var directory : directories) {
+            var deviceMatch = find(directory, name);
+            if (deviceMatch.size() > 1) {
+                throw PodConfigException.of(
+                        "conflicting CDI device %s: %s and %s have it"
+                                .formatted(
+                                        name,
+                                        deviceMatch.get(0).file(),
+                                        deviceMatch.get(1).file()));
+            }
+            if (!deviceMatch.isEmpty()) {
+                var one = deviceMatch.getFirst();
+                return List.of(
+                        CdiContainerEdits.of(name, one.device().path("containerEdits")),
+                        CdiContainerEdits.of(name, one.spec().path("containerEdits")));
+            }
+        }
+        throw PodConfigException.of("unresolvable CDI devices " + name);
+    }
+
+    private static List<DeviceMatch> find(Path directory, String name) {
+        var all = new ArrayList<DeviceMatch>();
+        for (var file : files(directory)) {
+            var spec = read(file);
+            for (var device : spec.path("devices")) {
+                if (name.equals(spec.path("kind").asString("") + "=" + name(device))) {
+                    all.add(new DeviceMatch(file, spec, device));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static String name(JsonNode device) {
+        return device.path("name").asString("");
+    }
+
+    private static List<Path> files(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (var files = Files.list(directory)) {
+            return files.filter(file -> file.toString().matches(".*\\.(json|ya?ml)"))
+                    .sorted()
+                    .toList();
+        } catch (IOException unreadable) {
+            LOG.warn(
+                    "Cannot list CDI specifications in {}: {}", directory, unreadable.getMessage());
+            return List.of();
+        }
+    }
+
+    /**
+     * Parses a specification. A corrupt file is logged and treated as empty, so that other devices
+     * still work.
+     */
+    private static JsonNode read(Path file) {
+        try {
+            return JsonMapper.shared()
+                    .valueToTree(Serialization.unmarshal(Files.readString(file), Map.class));
+        } catch (IOException | RuntimeException damaged) {
+            LOG.warn("{} is no CDI specification: {}", file, String.valueOf(damaged.getCause()));
+            return MissingNode.getInstance();
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package dev.kaptan.agent.host;
+
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.ExecResult;
+import dev.kaptan.runtime.Mount;
+import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Runs the host's programs in a helper container on the host network, which needs Docker access but
+ * not root. The container idles between calls and is removed by {@link #close}.
+ */
+public final class HelperContainerHostAccess implements PrivilegedHostAccess, AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Path SCRATCH = Path.of("/kaptan");
+    private static final String HOST = "/host";
+
+    /** The directories that hold programs and their libraries, on any distribution. */
+    private static final List<String> PROGRAM_DIRECTORIES =
+            List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc");
+
+    private final ContainerRuntime runtime;
+    private final Path scratch;
+    private final @Nullable Path tools;
+    private final PodIdentity identity;
+    private @Nullable String container;
+
+    /**
+     * @param name distinguishes clusters that share an engine
+     * @param scratch a directory that the engine sees at the same path
+     * @param tools the directory of the {@link NetworkToolsFetcher}, or null
+     */
+    public HelperContainerHostAccess(
+            ContainerRuntime runtime, String name, Path scratch, @Nullable Path tools) {
+        this.tools = tools;
+        this.runtime = runtime;
+        this.scratch = scratch;
+        this.identity = new PodIdentity("kube-system", "host-access", "host-access-" + name);
+    }
+
+    @Override
+    public synchronized String runNft(String script) throws IOException {
+        Files.createDirectories(scratch);
+        Files.writeString(scratch.resolve("rules"), script);
+        var result = exec(List.of("nft", "-f", SCRATCH.resolve("rules").toString()));
+        if (result.exitCode() != 0) {
+            throw new IOException(
+                    result.text()
+                            .strip()
+                            .lines()
+                            .findFirst()
+                            .orElse("nft failed without an error message"));
+        }
+        return result.text();
+    }
+
+    @Override
+    public synchronized boolean run(List<String> command) {
+        try {
+            return exec(command).exitCode() == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public synchronized void setKernelFlag(Path file, boolean on) throws IOException {
+        var result = exec(List.of("sh", "-c", "echo %d >%s%s".formatted(on ? 1 : 0, HOST, file)));
+        if (result.exitCode() != 0) {
+            throw new IOException(result.text().strip());
+        }
+    }
+
+    private ExecResult exec(List<String> command) throws IOException {
+        try {
+            if (tools != null) {
+                Files.createDirectories(tools); // it is mounted now and may be populated later
+            }
+            var fetched = tools == null ? "" : new NetworkToolsFetcher(tools).bin() + ":";
+            var search = "PATH=" + fetched + "/usr/sbin:/usr/bin:/sbin:/bin";
+            return runtime.exec(
+                    ensureContainer(),
+                    Stream.concat(Stream.of("env", search), command.stream()).toList(),
+                    TIMEOUT);
+        } catch (ContainerRuntimeException e) {
+            container = null;
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private String ensureContainer() {
+        var known = container;
+        if (known == null) {
+            close(); // removes leftovers of a crash
+            known = start();
+            container = known;
+        }
+        return known;
+    }
+
+    private String start() {
+        var sandbox =
+                runtime.runSandbox(
+                        new SandboxSpec(
+                                identity, 0, null, true, false, false, false, false, List.of(),
+                                null, Map.of(), Map.of()));
+        var reference = BuiltInImage.PAUSE.reference();
+        var image = runtime.image(reference);
+        if (image == null) {
+            throw ContainerRuntimeException.of(
+                    ContainerRuntimeException.Kind.IMAGE_NOT_FOUND,
+                    "the image " + reference + " is missing");
+        }
+        var id =
+                runtime.createContainer(
+                        sandbox,
+                        new ContainerSpec(
+                                identity,
+                                "host",
+                                0,
+                                image.id(),
+                                reference,
+                                null,
+                                null,
+                                List.of(),
+                                null,
+                                mounts(),
+                                ContainerResources.bestEffort(),
+                                new SecurityContext(
+                                        0L,
+                                        0L,
+                                        List.of(),
+                                        false,
+                                        false,
+                                        List.of("NET_ADMIN", "NET_RAW"),
+                                        List.of(),
+                                        false,
+                                        null),
+                                false,
+                                false,
+                                false,
+                                null,
+                                Map.of()));
+        runtime.startContainer(id);
+        return id;
+    }
+
+    private List<Mount> mounts() {
+        var mounts = new ArrayList<Mount>();
+        PROGRAM_DIRECTORIES.stream()
+                .filter(directory -> Files.exists(Path.of(directory)))
+                .forEach(directory -> mounts.add(Mount.readOnly(directory, directory)));
+        if (tools != null) {
+            mounts.add(Mount.readOnly(tools.toString(), tools.toString()));
+        }
+        mounts.add(Mount.readWrite("/proc", HOST + "/proc"));
+        mounts.add(Mount.readWrite("/sys", HOST + "/sys"));
+        mounts.add(Mount.readOnly(scratch.toString(), SCRATCH.toString()));
+        return mounts;
+    }
+
+    /** Removes the container; the next call starts another one. */
+    @Override
+    public synchronized void close() {
+        container = null;
+        for (Container each : runtime.containers()) {
+            if (each.pod().equals(identity)) {
+                runtime.stopContainer(each.id(), Duration.ZERO);
+                runtime.removeContainer(each.id());
+            }
+        }
+        for (var sandbox : runtime.sandboxes()) {
+            if (sandbox.pod().equals(identity)) {
+                runtime.stopSandbox(sandbox.id());
+                runtime.removeSandbox(sandbox.id());
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kaptan.agent.host;
+
+import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
+import dev.kaptan.network.proxy.PrivilegedHostAccess;
+import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.network.route.PodRouteController;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Removes the packet rules and routes that a cluster's service proxy has left on this host. */
+public final class HostNetworkRulesCleaner {
+
+    private HostNetworkRulesCleaner() {}
+
+    /** Returns whether this process runs as root and can configure the host directly. */
+    public static boolean isRoot() throws IOException {
+        return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+    }
+
+    /**
+     * Returns direct host access, for a process that runs as root.
+     *
+     * @param tools the directory of the {@link NetworkToolsFetcher}, or null
+     */
+    public static PrivilegedHostAccess localHost(@Nullable Path tools) {
+        return new DirectPrivilegedHostAccess(
+                tools == null ? List.of() : List.of(new NetworkToolsFetcher(tools).bin()));
+    }
+
+    /**
+     * Removes the rules and routes, if any.
+     *
+     * @param engine the engine through which a non-root user reaches the host; null for root
+     * @param scratch a directory that the engine sees at the same path
+     * @param tools the directory of the {@link NetworkToolsFetcher}
+     * @throws IOException if they cannot be removed
+     */
+    public static void remove(
+            @Nullable ContainerRuntime engine,
+            String table,
+            String podNetwork,
+            List<String> serviceNetworks,
+            Path scratch,
+            Path tools)
+            throws IOException, InterruptedException {
+        if (engine == null) {
+            remove(localHost(tools), table, podNetwork, serviceNetworks);
+            return;
+        }
+        try (var host = new HelperContainerHostAccess(engine, table, scratch, tools)) {
+            remove(host, table, podNetwork, serviceNetworks);
+        }
+    }
+
+    /** Removes the rules and routes through an existing host access. */
+    public static void remove(
+            PrivilegedHostAccess host,
+            String table,
+            String podNetwork,
+            List<String> serviceNetworks)
+            throws IOException, InterruptedException {
+        PodRouteController.remove(host, table, podNetwork);
+        ServiceProxy.remove(host, table, podNetwork, serviceNetworks);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.kaptan.agent.status;
+
+import dev.kaptan.agent.plan.PodLifecycleState;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodContainer.ContainerRole;
+
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Derives the phase of a Pod from its container statuses, like upstream's {@code getPhase}. */
+final class PodPhaseCalculator {
+    static final String PENDING = "Pending";
+    static final String RUNNING = "Running";
+    static final String SUCCEEDED = "Succeeded";
+    static final String FAILED = "Failed";
+
+    private PodPhaseCalculator() {}
+
+    static boolean isTerminal(String phase) {
+        return phase.equals(SUCCEEDED) || phase.equals(FAILED);
+    }
+
+    static String of(
+            PodStatusInput input, List<ContainerStatus> inits, List<ContainerStatus> mains) {
+        var view = input.view();
+        boolean runsAnything = !view.observed().running().isEmpty();
+        var lifetime = view.lifetime();
+        if (lifetime instanceof PodLifecycleState.Terminal) {
+            return Objects.requireNonNull(view.pod().getStatus().getPhase());
+        }
+        boolean mustEnd =
+                lifetime instanceof PodLifecycleState.DeadlineExceeded
+                        || lifetime instanceof PodLifecycleState.Evicted;
+        if (mustEnd && !runsAnything) {
+            return FAILED;
+        }
+        if (lifetime instanceof PodLifecycleState.Deleted && !runsAnything) {
+            return terminalPhase(mains);
+        }
+        if (PodContainer.mainContainers(view.pod()).stream()
+                .anyMatch(main -> view.restartsWithAll(view.observed().latest(main.name())))) {
+            return initFailedInCurrentRound(PodContainer.initContainers(view.pod()), inits)
+                    ? FAILED
+                    : RUNNING;
+        }
+        return activePhase(
+                PodContainer.initContainers(view.pod()),
+                inits,
+                PodContainer.mainContainers(view.pod()),
+                mains);
+    }
+
+    static String activePhase(
+            List<PodContainer> initSpecs,
+            List<ContainerStatus> inits,
+            List<PodContainer> mainSpecs,
+            List<ContainerStatus> mains) {
+        boolean mainStarted = mains.stream().anyMatch(s -> s.getContainerID() != null);
+        if (!mainStarted) {
+            return initFailed(initSpecs, inits) ? FAILED : PENDING;
+        }
+        if (mains.stream().anyMatch(PodPhaseCalculator::neverRan)) {
+            return PENDING;
+        }
+        if (mains.stream().anyMatch(s -> s.getState().getRunning() != null)) {
+            return RUNNING;
+        }
+        return willRestart(mainSpecs, mains) ? RUNNING : terminalPhase(mains);
+    }
+
+    private static boolean initFailed(List<PodContainer> specs, List<ContainerStatus> statuses) {
+        return initFailed(specs, statuses, PodPhaseCalculator::lastTermination);
+    }
+
+    /** Returns whether an init container has failed since the last RestartAllContainers restart. */
+    private static boolean initFailedInCurrentRound(
+            List<PodContainer> specs, List<ContainerStatus> statuses) {
+        return initFailed(specs, statuses, status -> status.getState().getTerminated());
+    }
+
+    private static boolean initFailed(
+            List<PodContainer> specs,
+            List<ContainerStatus> statuses,
+            Function<ContainerStatus, @Nullable ContainerStateTerminated> end) {
+        for (int i = 0; i < specs.size(); i++) {
+            var terminated = end.apply(statuses.get(i));
+            if (specs.get(i).role() == ContainerRole.INIT
+                    && terminated != null
+                    && terminated.getExitCode() != 0
+                    && !specs.get(i).restartsAfter(terminated.getExitCode())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean neverRan(ContainerStatus status) {
+        return status.getState().getWaiting() != null
+                && status.getLastState().getTerminated() == null;
+    }
+
+    private static boolean willRestart(List<PodContainer> specs, List<ContainerStatus> statuses) {
+        for (int i = 0; i < specs.size(); i++) {
+            var terminated = lastTermination(statuses.get(i));
+            if (terminated == null || specs.get(i).restartsAfter(terminated.getExitCode())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static String terminalPhase(List<ContainerStatus> mains) {
+        return mains.stream().allMatch(PodPhaseCalculator::succeeded) ? SUCCEEDED : FAILED;
+    }
+
+    private static boolean succeeded(ContainerStatus status) {
+        var terminated = lastTermination(status);
+        return terminated != null && terminated.getExitCode() == 0;
+    }
+
+    /**
+     * Returns the last termination of a container that is not running, or null if there is none.
+     */
+    private static @Nullable ContainerStateTerminated lastTermination(ContainerStatus status) {
+        return status.getState().getWaiting() == null
+                ? status.getState().getTerminated()
+                : status.getLastState().getTerminated();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.kaptan.agent.volume;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+
+/** Applies a Pod's {@code fsGroup} to files, with upstream's mode bits (SetVolumeOwnership). */
+record FsGroupPermissions(int gid) {
+
+    private static final int READ = 0440;
+    private static final int READ_WRITE = 0660;
+    private static final int SET_GID_AND_EXECUTE = 02110;
+    private static final int ALL_BITS = 07777;
+
+    static @Nullable FsGroupPermissions of(Pod pod) {
+        var context = pod.getSpec().getSecurityContext();
+        return context == null || context.getFsGroup() == null
+                ? null
+                : new FsGroupPermissions(Math.toIntExact(context.getFsGroup()));
+    }
+
+    /** Grants only read access, because servers reject key files that their group can write. */
+    void grantReadRecursively(Path root) throws IOException {
+        var paths = new ArrayList<Path>();
+        try (var walk = Files.walk(root)) {
+            walk.forEach(paths::add);
+        }
+        for (var path : paths) {
+            grant(path, READ);
+        }
+    }
+
+    /** Grants group read access to a directory and its symlinks only. */
+    void grantReadShallow(Path directory) throws IOException {
+        grant(directory, READ);
+        try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
+            for (var link : entries) {
+                grant(link, READ);
+            }
+        }
+    }
+
+    void grantWrite(Path path) throws IOException {
+        grant(path, READ_WRITE);
+    }
+
+    /**
+     * Grants group write access to the whole tree without following symlinks. Slow, so it runs once
+     * per Pod.
+     */
+    void grantWriteRecursively(Path root) throws IOException {
+        Files.walkFileTree(
+                root,
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes attributes) throws IOException {
+                        grantWrite(directory);
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+                            throws IOException {
+                        grantWrite(file);
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
+    }
+
+    /** Returns whether a directory already has everything that {@link #grantWrite} would grant. */
+    boolean hasWriteAccess(Path directory) throws IOException {
+        int desired = READ_WRITE | SET_GID_AND_EXECUTE;
+        return Files.getAttribute(directory, "unix:gid").equals(gid)
+                && ((Integer) Files.getAttribute(directory, "unix:mode") & desired) == desired;
+    }
+
+    private void grant(Path path, int bits) throws IOException {
+        Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+        if (Files.isSymbolicLink(path)) {
+            return;
+        }
+        int mode = (Integer) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+        int extra = bits | (Files.isDirectory(path) ? SET_GID_AND_EXECUTE : 0);
+        Files.setAttribute(path, "unix:mode", mode & ALL_BITS | extra, LinkOption.NOFOLLOW_LINKS);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.spec.PodAccessors;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Writes the files that are mounted into every container of a Pod, as the kubelet does. */
+public final class KubeletManagedFileWriter {
+    private final PodDirectories directories;
+    private final Path hostEtc;
+    private final Supplier<ClusterDnsSettings> dns;
+
+    /**
+     * @param hostEtc the node's {@code /etc}
+     * @param dns called for each Pod, because the host's DNS server may start or stop
+     */
+    public KubeletManagedFileWriter(
+            PodDirectories directories, Path hostEtc, Supplier<ClusterDnsSettings> dns) {
+        this.dns = dns;
+        this.directories = directories;
+        this.hostEtc = hostEtc;
+    }
+
+    /**
+     * Writes the files and returns warnings about DNS settings that exceed the limits.
+     *
+     * @param hostname the Pod's hostname without its domain
+     * @param ip null for Pods on the host network
+     */
+    public List<String> write(Pod pod, String hostname, @Nullable String ip) {
+        var uid = PodAccessors.uid(pod);
+        try {
+            Files.createDirectories(directories.of(uid));
+            Files.writeString(directories.hosts(uid), hosts(pod, hostname, ip));
+            var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
+            var fitting = desired.truncated();
+            Files.writeString(directories.resolvConf(uid), fitting.text());
+            Files.writeString(directories.hostname(uid), hostname + "\n");
+            return fitting.truncationWarnings(desired);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String hosts(Pod pod, String hostname, @Nullable String ip) throws IOException {
+        return PodAccessors.usesHostNetwork(pod) || ip == null
+                ? HostsFile.ofHost(readHost("hosts"), pod)
+                : HostsFile.ofPod(pod, hostname, ip, dns.get().domain());
+    }
+
+    private String readHost(String name) throws IOException {
+        var file = hostEtc.resolve(name);
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+
+    /**
+     * Creates an empty, world-writable file for the termination message of a container instance.
+     */
+    public Path terminationLog(Pod pod, String container, int attempt) {
+        var file = directories.terminationLog(PodAccessors.uid(pod), container, attempt);
+        try {
+            Files.createDirectories(file.getParent());
+            if (!Files.exists(file)) {
+                Files.createFile(file);
+                AtomicWriter.setMode(file, 0666);
+            }
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

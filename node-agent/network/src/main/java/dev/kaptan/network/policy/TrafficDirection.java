@@ -1,0 +1,27 @@
+package dev.kaptan.network.policy;
+
+import java.util.Locale;
+
+/** The direction of traffic relative to the Pod that a policy selects. */
+enum TrafficDirection {
+    INGRESS("ip saddr"),
+    EGRESS("ip daddr");
+
+    private final String peer;
+
+    TrafficDirection(String peer) {
+        this.peer = peer;
+    }
+
+    /**
+     * Returns the name of the map from Pod address to chain, which is also the chain name prefix.
+     */
+    String map() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the nftables expression for the peer's address. */
+    String peer() {
+        return peer;
+    }
+}

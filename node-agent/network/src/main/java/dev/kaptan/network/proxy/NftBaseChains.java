@@ -1,0 +1,161 @@
+package dev.kaptan.network.proxy;
+
+/**
+ * Generates the table's base chains in {@code nft -f} syntax. {@code nat} chains see only the first
+ * packet of a connection, and the other chains return early for established connections.
+ */
+record NftBaseChains(ProxySettings settings) {
+
+    /**
+     * Matches packets with a Pod source address that arrived on the interface that routes to it.
+     */
+    private static final String FROM_POD = "ip saddr @pods fib saddr . iif oif exists";
+
+    /**
+     * The NAT chains for Services, host ports and masquerading. They duplicate the container
+     * engine's masquerade and host port rules, which it does not restore after a firewall reload.
+     * The engine's host port rules take precedence.
+     *
+     * <p>Arguments: the condition under which packets from other interfaces may use Services.
+     */
+    private static final String NAT =
+            """
+            chain lead {
+              ip daddr . ip protocol . th dport @listening return
+              ip daddr . ip protocol . th dport @guarded ip daddr . ip protocol . th dport . ip saddr != @allowed drop
+              ip daddr . ip protocol . th dport vmap @services
+              fib daddr type local ip protocol . th dport vmap @node_port_services
+            }
+            chain prerouting {
+              type nat hook prerouting priority dstnat
+              %s jump lead
+            }
+            chain output {
+              type nat hook output priority -100
+              jump lead
+            }
+            chain host_port {
+              meta l4proto { tcp, udp, sctp } dnat ip to ip daddr . ip protocol . th dport map @bound_host_ports
+              meta l4proto { tcp, udp, sctp } dnat ip to ip protocol . th dport map @host_ports
+            }
+            chain host_port_prerouting {
+              type nat hook prerouting priority dstnat + 10
+              fib daddr type local jump host_port
+            }
+            chain host_port_output {
+              type nat hook output priority -90
+              ip daddr . ip protocol . th dport @listening return
+              fib daddr type local jump host_port
+            }
+            chain postrouting {
+              type nat hook postrouting priority srcnat
+              ct status dnat ip saddr . ip daddr @hairpin masquerade fully-random
+              meta mark and 0x1000 == 0x1000 meta mark set meta mark xor 0x1000 masquerade fully-random
+              ip saddr 127.0.0.1 oifname != "lo" masquerade fully-random
+              ip saddr @pods ip daddr != @pods fib daddr type unicast masquerade
+            }
+            """;
+
+    /**
+     * Lets the host reach node ports and host ports on 127.0.0.1 without {@code route_localnet}.
+     * The kernel does not route a loopback address to or from the bridge, so the bridge address
+     * replaces it during the two routing decisions (ADR 40).
+     *
+     * <p>Arguments: the bridge address and the rule of {@link NftTableProbe}.
+     */
+    private static final String LOCALHOST =
+            """
+            chain hide_localhost {
+              ct state new ip saddr set %1$s return
+              ct status dnat ip saddr set %1$s
+            }
+            chain before_output {
+              type filter hook output priority -101
+              %2$s
+              ip saddr 127.0.0.1 ct direction original jump hide_localhost
+            }
+            chain after_output {
+              type filter hook output priority -99
+              ip saddr %1$s ct direction original ct original ip saddr 127.0.0.1 ip saddr set 127.0.0.1
+              ct state new jump remember
+            }
+            chain strangers_of_loopback {
+              type filter hook prerouting priority mangle
+              iifname != "lo" ip daddr 127.0.0.0/8 drop
+            }
+            chain after_prerouting {
+              type filter hook prerouting priority dstnat + 1
+              ip daddr 127.0.0.1 ip saddr @pods iifname != "lo" ct direction reply ip daddr set %1$s
+              ct state established,related accept
+              jump external
+              jump remember
+            }
+            chain leftover_input {
+              type filter hook input priority filter - 1
+              ip daddr %1$s ct direction reply ct original ip saddr 127.0.0.1 ip daddr set 127.0.0.1
+              ct state established,related accept
+              jump leftover
+            }
+            """;
+
+    /**
+     * Drops external traffic to Pods and Services. It runs after DNAT, so it also covers host
+     * ports.
+     *
+     * <p>Arguments: {@link #FROM_POD} and the Service CIDRs.
+     */
+    private static final String DROP_EXTERNAL =
+            """
+            iifname "lo" return
+            %s return
+            ip daddr @pods drop
+            ip daddr { %s } drop
+            """;
+
+    /**
+     * Marks UDP flows and rejects Service traffic that has no endpoint. The first rule undoes the
+     * {@link ServiceChain#ALIASES} rewrite if the kernel did no DNAT.
+     */
+    private static final String FILTER =
+            """
+            chain remember {
+              ct status and dnat == 0 ip daddr @cluster_addresses ip daddr set ct original ip daddr
+              meta l4proto udp ct state new ct status dnat ct mark set ip daddr map @flows
+              udp dport 30000-32767 ct state new ct status and dnat == 0 ct mark 0 fib daddr type local ct mark set 0xffffffff
+            }
+            chain refuse {
+              meta l4proto tcp reject with tcp reset
+              reject
+            }
+            chain leftover {
+              ip daddr . ip protocol . th dport @listening return
+              ip daddr . ip protocol . th dport @refused goto refuse
+              fib daddr type local ip protocol . th dport @node_port_refused goto refuse
+              ip daddr @service_network meta l4proto { tcp, udp, sctp } goto refuse
+              ip daddr @cluster_addresses meta l4proto { tcp, udp, sctp } goto refuse
+            }
+            chain leftover_forward {
+              type filter hook forward priority filter
+              ct state established,related accept
+              jump leftover
+            }
+            chain leftover_output {
+              type filter hook output priority filter
+              ct state established,related accept
+              jump leftover
+            }
+            """;
+
+    String text() {
+        boolean open = settings.externalTraffic();
+        var external =
+                open
+                        ? ""
+                        : DROP_EXTERNAL.formatted(FROM_POD, String.join(", ", settings.networks()));
+        return NAT.formatted(open ? "" : FROM_POD)
+                + "chain external {\n%s}\n".formatted(external)
+                + FILTER
+                + LOCALHOST.formatted(
+                        settings.bridgeAddress(), NftTableProbe.rule(settings.table()));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.kaptan.network.proxy;
+
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Detects that a firewall reload has removed the nftables table. The table drops datagrams to one
+ * loopback address, which makes {@code sendto} fail with EPERM. A check therefore costs one system
+ * call and needs neither privileges nor {@code nft}.
+ */
+public final class NftTableProbe implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NftTableProbe.class);
+
+    /** The discard service (RFC 863). */
+    private static final int PORT = 9;
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /**
+     * Limits consecutive loss reports, because the probe never finds the table of a remote engine.
+     */
+    private static final int MAX_REPORTS_IN_A_ROW = 3;
+
+    private final InetSocketAddress target;
+    private final DatagramChannel channel;
+
+    private NftTableProbe(String table) throws IOException {
+        this.target = new InetSocketAddress(address(table), PORT);
+        this.channel = DatagramChannel.open(StandardProtocolFamily.INET);
+    }
+
+    /** Opens a probe in the network namespace of the calling thread. */
+    public static NftTableProbe open(String table) throws IOException {
+        return new NftTableProbe(table);
+    }
+
+    /**
+     * Probes in the background until it is closed.
+     *
+     * @param expected whether the table has been written
+     * @param onLoss called when it is expected and missing
+     */
+    public void start(BooleanSupplier expected, Runnable onLoss) {
+        BlockingIoThreads.builder().name("table-probe").start(() -> run(expected, onLoss));
+    }
+
+    /** Returns the output chain rule that the probe detects. */
+    static String rule(String table) {
+        return "ip daddr %s udp dport %d drop".formatted(address(table), PORT);
+    }
+
+    /**
+     * Derives the probe's loopback address from the table name, so that each cluster has its own.
+     */
+    private static String address(String table) {
+        return Ipv4Addresses.text(0x7f80_0000 | (table.hashCode() & 0x003f_ffff));
+    }
+
+    private void run(BooleanSupplier expected, Runnable onLoss) {
+        try {
+            for (int reports = 0; channel.isOpen(); Thread.sleep(INTERVAL)) {
+                if (!expected.getAsBoolean() || isDropped()) {
+                    reports = 0;
+                } else if (reports < MAX_REPORTS_IN_A_ROW) {
+                    reports++;
+                    LOG.warn("the nftables rules of this cluster were removed; writing them again");
+                    onLoss.run();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    boolean isDropped() {
+        try {
+            channel.send(ByteBuffer.allocate(1), target);
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

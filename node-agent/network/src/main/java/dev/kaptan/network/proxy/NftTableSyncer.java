@@ -1,0 +1,111 @@
+package dev.kaptan.network.proxy;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Keeps the kernel's nftables table in sync with the {@link NftElementClaim}s, using minimal
+ * transactions. Not thread-safe.
+ */
+final class NftTableSyncer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NftTableSyncer.class);
+
+    private final NftScriptWriter table;
+    private final PrivilegedHostAccess host;
+    private final Conntrack conntrack;
+    private final DesiredNftRules desiredRules = new DesiredNftRules();
+    private boolean written;
+
+    NftTableSyncer(NftScriptWriter table, PrivilegedHostAccess host, Conntrack conntrack) {
+        this.table = table;
+        this.host = host;
+        this.conntrack = conntrack;
+    }
+
+    /** Replaces a Service's claims. Pass an empty list for a deleted Service. */
+    void replace(String service, List<NftElementClaim> claims) {
+        desiredRules.replace(service, claims);
+    }
+
+    /** Returns the claims and their winners. */
+    DesiredNftRules desiredRules() {
+        return desiredRules;
+    }
+
+    /** Makes the next {@link #write} replace the whole table. */
+    void invalidate() {
+        written = false;
+    }
+
+    /**
+     * Applies the pending changes, or checks that the table still exists if there are none.
+     *
+     * @throws IOException if nft fails; the next call then writes the whole table
+     */
+    void write() throws IOException, InterruptedException {
+        if (!written) {
+            writeAll();
+            return;
+        }
+        var change = desiredRules.drainChanges();
+        if (change.isEmpty()) {
+            if (!tableExists()) {
+                writeAll();
+            }
+            return;
+        }
+        written = false;
+        host.runNft(table.change(change));
+        written = true;
+        deleteStaleFlows(change);
+    }
+
+    private void deleteStaleFlows(NftTransaction change) throws IOException, InterruptedException {
+        var abandoned = change.staleEndpoints(desiredRules::elementsOf);
+        if (!abandoned.isEmpty()) {
+            conntrack.deleteByMark(abandoned.stream().map(Ipv4Addresses::number).toList());
+        }
+    }
+
+    private void writeAll() throws IOException, InterruptedException {
+        written = false;
+        var everything = desiredRules.fullTransaction();
+        var clients = affinityEntries();
+        try {
+            host.runNft(table.replaceAll(everything, clients));
+        } catch (IOException e) {
+            if (clients.isEmpty()) {
+                throw e;
+            }
+            LOG.debug("session affinity entries could not be restored", e);
+            host.runNft(table.replaceAll(everything, List.of()));
+        }
+        written = true;
+        deleteStaleFlows(everything);
+    }
+
+    /**
+     * Reads the session affinity entries from the existing table, so that they survive a rewrite.
+     */
+    private List<NftElement> affinityEntries() throws InterruptedException {
+        try {
+            return SessionAffinityReader.read(host.runNft(table.listAffinityEntries()));
+        } catch (IOException e) {
+            return List.of(); // the table does not exist
+        }
+    }
+
+    private boolean tableExists() throws InterruptedException {
+        try {
+            host.runNft(table.existenceCheck());
+            return true;
+        } catch (IOException e) {
+            LOG.warn("the Service rules were removed; writing them again");
+            return false;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kaptan.network.proxy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The proxy's operations on the host, which require root and the host's network namespace. */
+public interface PrivilegedHostAccess {
+
+    /**
+     * Runs an nft script atomically.
+     *
+     * @return its output, possibly truncated to the first MiB
+     * @throws IOException with a one-line reason if the script fails
+     */
+    String runNft(String script) throws IOException, InterruptedException;
+
+    /** Runs a host command, discards its output and returns whether it succeeded. */
+    boolean run(List<String> command) throws InterruptedException;
+
+    /** Writes 1 or 0 to a file under {@code /proc/sys} or {@code /sys}. */
+    void setKernelFlag(Path file, boolean on) throws IOException, InterruptedException;
+}

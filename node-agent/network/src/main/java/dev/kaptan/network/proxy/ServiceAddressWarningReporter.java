@@ -1,0 +1,120 @@
+package dev.kaptan.network.proxy;
+
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.network.event.WarningEventReporter;
+
+import io.fabric8.kubernetes.api.model.Service;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Emits warning Events for the Service addresses and ports that this host does not serve. */
+final class ServiceAddressWarningReporter {
+
+    private static final String REASON = "AddressRefused";
+
+    /** The limit per sync, because all Services share one Event queue. */
+    static final int MAX_EVENTS_PER_SERVICE = 20;
+
+    private final WarningEventReporter warningEvents;
+    private final BiFunction<String, String, @Nullable Service> services;
+    private final Map<ObjectKey, List<String>> rejectedAddresses = new HashMap<>();
+    private final Map<ObjectKey, List<String>> oversized = new HashMap<>();
+    private final Map<String, Integer> eventCounts = new HashMap<>();
+
+    /**
+     * @param services looks up a Service by namespace and name
+     */
+    ServiceAddressWarningReporter(
+            WarningEventReporter warningEvents,
+            BiFunction<String, String, @Nullable Service> services) {
+        this.warningEvents = warningEvents;
+        this.services = services;
+    }
+
+    /**
+     * @param addresses the external IPs that the Service may not use
+     */
+    void setRejectedAddresses(ObjectKey service, List<String> addresses) {
+        if (addresses.isEmpty()) {
+            rejectedAddresses.remove(service);
+        } else {
+            rejectedAddresses.put(service, addresses);
+        }
+    }
+
+    /**
+     * @param warnings the messages for the {@link ServiceLimits} that the Service exceeds
+     */
+    void setLimitWarnings(ObjectKey service, List<String> warnings) {
+        if (warnings.isEmpty()) {
+            oversized.remove(service);
+        } else {
+            oversized.put(service, warnings);
+        }
+    }
+
+    /**
+     * @param listening the sockets of host processes, from {@link HostListeningPorts#read}
+     */
+    void report(DesiredNftRules rules, Set<String> listening) {
+        eventCounts.clear();
+        oversized.forEach((key, warnings) -> {
+            var service = services.apply(key.requiredNamespace(), key.name());
+            if (service != null) {
+                warnings.forEach(message -> warningEvents.add(service, "ServiceTooLarge", message));
+            }
+        });
+        rejectedAddresses.forEach((service, addresses) ->
+                addresses.forEach(address ->
+                        report(
+                                service.toString(),
+                                "the external address %s is not routed to this Service: it is reserved for the cluster or local to each host"
+                                        .formatted(address))));
+        rules.lostClaims()
+                .forEach(lost ->
+                        report(
+                                lost.owner(),
+                                "%s is not routed to this Service: %s already uses it"
+                                        .formatted(describe(lost.id()), lost.holder())));
+        for (var key : listening) {
+            var nodePort =
+                    ServiceChain.FrontendType.NODE_PORT.set(key.substring(key.indexOf(" . ") + 3));
+            for (var id : List.of(key, nodePort)) {
+                var holder = rules.holder(id);
+                if (holder != null) {
+                    report(
+                            holder,
+                            "%s is not routed to this Service: another program listens there"
+                                    .formatted(describe(key)));
+                }
+            }
+        }
+        warningEvents.endSync();
+    }
+
+    /** Describes a key like {@code 192.0.2.1 . tcp . 80}. */
+    private static String describe(String key) {
+        var parts = key.split(" \\. ", -1);
+        return parts.length == 3 ? "%s port %s of %s".formatted(parts[1], parts[2], parts[0]) : key;
+    }
+
+    private void report(String owner, String message) {
+        if (eventCounts.merge(owner, 1, Integer::sum) > MAX_EVENTS_PER_SERVICE) {
+            return;
+        }
+        int slash = owner.indexOf('/');
+        var service =
+                slash <= 0
+                        ? null
+                        : services.apply(owner.substring(0, slash), owner.substring(slash + 1));
+        if (service != null) {
+            warningEvents.add(service, REASON, message);
+        }
+    }
+}

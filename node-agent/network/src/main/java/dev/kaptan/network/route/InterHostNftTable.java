@@ -1,0 +1,86 @@
+package dev.kaptan.network.route;
+
+import static java.util.stream.Collectors.joining;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.TreeSet;
+
+/** Generates the {@code nft -f} script for traffic between hosts. */
+record InterHostNftTable(String name, String podNetwork) {
+
+    /** The mark on packets from other cluster hosts to local Pods. */
+    static final String MARK = "0x2000";
+
+    /**
+     * Preserves Pod source addresses even if the container engine masquerades outgoing traffic,
+     * because only the first source NAT decision applies. Packets marked by the service proxy are
+     * still masqueraded.
+     */
+    private static final String TEXT =
+            """
+            table ip %1$s {
+              set far_pods { type ipv4_addr; flags interval; elements = { %3$s }; }
+              set machines { type ipv4_addr; elements = { %4$s }; }
+              chain prerouting {
+                type filter hook prerouting priority mangle
+                ip daddr %2$s ip saddr @far_pods meta mark set meta mark or %5$s
+                ip daddr %2$s ip saddr @machines meta mark set meta mark or %5$s
+              }
+              chain postrouting {
+                type nat hook postrouting priority srcnat - 1
+                meta mark and 0x1000 == 0x0 ip saddr %2$s ip daddr @far_pods snat to ip saddr
+              }
+            %6$s}
+            """;
+
+    /**
+     * Clamps the TCP MSS to the tunnel's MTU and accepts VXLAN packets only from cluster hosts, so
+     * that other senders cannot reach Pods. The VNI is at offset 12 from the start of the UDP
+     * header.
+     */
+    private static final String TUNNEL =
+            """
+              chain forward {
+                type filter hook forward priority mangle
+                oifname "%1$s" tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
+                iifname "%1$s" tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
+              }
+              chain input {
+                type filter hook input priority filter
+                udp dport %2$d @th,96,24 %3$d ip saddr != @machines drop
+              }
+            """;
+
+    /** Returns a cluster's table, named after its Service table. */
+    static InterHostNftTable forCluster(String serviceTable, String podNetwork) {
+        return new InterHostNftTable(serviceTable + "_machines", podNetwork);
+    }
+
+    String replaceScript(PodRoutePlan routePlan) {
+        return remove()
+                + TEXT.formatted(
+                        name,
+                        podNetwork,
+                        elements(routePlan.ranges()),
+                        elements(routePlan.remote().addresses().values()),
+                        MARK,
+                        tunnel(routePlan.tunnel()));
+    }
+
+    private static String tunnel(@Nullable VxlanTunnel tunnel) {
+        return tunnel == null
+                ? ""
+                : TUNNEL.formatted(tunnel.device(), VxlanTunnel.PORT, tunnel.vni());
+    }
+
+    private static String elements(Collection<String> all) {
+        return new TreeSet<>(all).stream().collect(joining(", "));
+    }
+
+    /** Returns a script that deletes the table if it exists. */
+    String remove() {
+        return "table ip %1$s\ndelete table ip %1$s\n".formatted(name);
+    }
+}

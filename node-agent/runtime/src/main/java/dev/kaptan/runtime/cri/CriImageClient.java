@@ -1,0 +1,197 @@
+package dev.kaptan.runtime.cri;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import dev.kaptan.cri.api.Cri.AuthConfig;
+import dev.kaptan.cri.api.Cri.ImageFsInfoRequest;
+import dev.kaptan.cri.api.Cri.ImageSpec;
+import dev.kaptan.cri.api.Cri.ImageStatusRequest;
+import dev.kaptan.cri.api.Cri.ImageStatusResponse;
+import dev.kaptan.cri.api.Cri.ListContainersRequest;
+import dev.kaptan.cri.api.Cri.ListImagesRequest;
+import dev.kaptan.cri.api.Cri.PullImageRequest;
+import dev.kaptan.cri.api.Cri.RemoveImageRequest;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.adapter.ImageReference;
+import dev.kaptan.runtime.builtin.BuiltInImage;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Manages the engine's images, which all nodes on it share. */
+final class CriImageClient {
+
+    /** Large layers take a long time; the engine itself times out on an unresponsive registry. */
+    private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final CriClient criClient;
+
+    CriImageClient(CriClient criClient) {
+        this.criClient = criClient;
+    }
+
+    /** Adds the {@code sha256:} prefix, which some engines omit. */
+    static String id(String reference) {
+        return reference.matches("[0-9a-f]{64}") ? "sha256:" + reference : reference;
+    }
+
+    private static ImageSpec spec(String reference) {
+        return ImageSpec.newBuilder().setImage(reference).build();
+    }
+
+    /** Omits images that have neither a tag nor a digest. */
+    List<Image> list() {
+        var request = ListImagesRequest.getDefaultInstance();
+        return criClient
+                .images(Kind.OTHER, Duration.ZERO, cri -> cri.listImages(request))
+                .getImagesList()
+                .stream()
+                .map(found -> read(found, null, null))
+                .filter(image -> !image.tags().isEmpty() || !image.digests().isEmpty())
+                .toList();
+    }
+
+    private static Image read(
+            dev.kaptan.cri.api.Cri.Image found,
+            @Nullable String user,
+            @Nullable String stopSignal) {
+        return new Image(
+                id(found.getId()),
+                found.getRepoTagsList().stream().map(ImageReference::familiar).toList(),
+                found.getRepoDigestsList().stream().map(ImageReference::familiar).toList(),
+                found.getSize(),
+                user,
+                stopSignal);
+    }
+
+    @Nullable Image find(String reference) {
+        ImageReference.check(reference);
+        var request =
+                ImageStatusRequest.newBuilder().setImage(spec(reference)).setVerbose(true).build();
+        var response = criClient.images(Kind.OTHER, Duration.ZERO, cri -> cri.imageStatus(request));
+        if (!response.hasImage()) {
+            return null;
+        }
+        JsonNode config = config(response);
+        return read(
+                response.getImage(),
+                emptyToNull(config.path("User").asText(user(response.getImage()))),
+                emptyToNull(config.path("StopSignal").asText()));
+    }
+
+    /** Reads the CRI's own fields, for an engine that does not return the image's configuration. */
+    private static String user(dev.kaptan.cri.api.Cri.Image image) {
+        return image.hasUid() ? Long.toString(image.getUid().getValue()) : image.getUsername();
+    }
+
+    /**
+     * Returns the OCI image configuration, because the CRI reports neither groups nor stop signals.
+     */
+    private static JsonNode config(ImageStatusResponse response) {
+        try {
+            String info = response.getInfoOrDefault("info", "{}");
+            return JSON.readTree(info).path("imageSpec").path("config");
+        } catch (JsonProcessingException e) {
+            throw ContainerRuntimeException.of(
+                    Kind.OTHER, "the engine's image description is not valid JSON", e);
+        }
+    }
+
+    private static @Nullable String emptyToNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    Image pull(String reference, @Nullable RegistryCredentials credentials) {
+        Image present = BuiltInImage.of(reference).isPresent() ? find(reference) : null;
+        return present == null ? pullFromRegistry(reference, credentials) : present;
+    }
+
+    private Image pullFromRegistry(String reference, @Nullable RegistryCredentials credentials) {
+        ImageReference.check(reference);
+        var request = PullImageRequest.newBuilder().setImage(spec(reference));
+        if (credentials != null) {
+            request.setAuth(authorization(credentials));
+        }
+        pull(request.build());
+        Image image = find(reference);
+        if (image == null) {
+            throw ContainerRuntimeException.of(
+                    Kind.IMAGE_PULL, "image " + reference + " vanished after it was pulled");
+        }
+        return image;
+    }
+
+    private void pull(PullImageRequest request) {
+        try {
+            criClient.images(Kind.IMAGE_PULL, PULL_TIMEOUT, cri -> cri.pullImage(request));
+        } catch (ContainerRuntimeException e) {
+            throw e.kind() == Kind.NOT_FOUND
+                    ? ContainerRuntimeException.of(
+                            Kind.IMAGE_PULL, String.valueOf(e.getMessage()), e)
+                    : e;
+        }
+    }
+
+    /**
+     * Omits the server address: containerd compares it with the host it contacts, which has another
+     * name for docker.io. The agent has already selected these credentials for this image.
+     */
+    private static AuthConfig authorization(RegistryCredentials credentials) {
+        return AuthConfig.newBuilder()
+                .setUsername(credentials.username())
+                .setPassword(credentials.password())
+                .build();
+    }
+
+    /**
+     * Checks for use first, because the engine would remove an image that running containers use.
+     */
+    void remove(String imageId) {
+        if (isUsed(imageId)) {
+            throw ContainerRuntimeException.of(
+                    Kind.OTHER, "image " + imageId + " is being used by a container");
+        }
+        var request = RemoveImageRequest.newBuilder().setImage(spec(imageId)).build();
+        IgnoreNotFound.orNull(
+                () -> criClient.images(Kind.OTHER, Duration.ZERO, cri -> cri.removeImage(request)));
+    }
+
+    private boolean isUsed(String imageId) {
+        return inUse().contains(imageId);
+    }
+
+    Set<String> inUse() {
+        var everything = ListContainersRequest.getDefaultInstance();
+        return criClient
+                .runtime(Kind.OTHER, cri -> cri.listContainers(everything))
+                .getContainersList()
+                .stream()
+                .map(container -> id(container.getImageRef()))
+                .collect(Collectors.toSet());
+    }
+
+    @Nullable Path directory() {
+        var request = ImageFsInfoRequest.getDefaultInstance();
+        return criClient
+                .images(Kind.OTHER, Duration.ZERO, cri -> cri.imageFsInfo(request))
+                .getImageFilesystemsList()
+                .stream()
+                .map(found -> Path.of(found.getFsId().getMountpoint()))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(null);
+    }
+}

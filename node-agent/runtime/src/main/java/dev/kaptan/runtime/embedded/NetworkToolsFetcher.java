@@ -1,0 +1,132 @@
+package dev.kaptan.runtime.embedded;
+
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.host.FileTrees;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Fetches the programs that Services and NetworkPolicies need and the host lacks: {@code nft},
+ * {@code ip}, {@code bridge} and {@code iptables}. They come from the host's apt mirror and are
+ * unpacked, not installed. Works with any container engine, and without root.
+ */
+public final class NetworkToolsFetcher {
+
+    /** The package of each program. */
+    private static final Map<String, String> PACKAGES =
+            Map.of(
+                    "nft",
+                    "nftables",
+                    "ip",
+                    "iproute2",
+                    "bridge",
+                    "iproute2",
+                    "iptables",
+                    "iptables");
+
+    private static final String FAILURE = "failure";
+
+    private final Path directory;
+    private final Predicate<String> hostHas;
+    private final List<String> aptSettings;
+
+    /**
+     * @param directory the tools directory, see {@link #directory}
+     */
+    public NetworkToolsFetcher(Path directory) {
+        this(directory, EngineBinaries::hostHas, List.of());
+    }
+
+    NetworkToolsFetcher(Path directory, Predicate<String> hostHas, List<String> aptSettings) {
+        this.directory = directory;
+        this.hostHas = hostHas;
+        this.aptSettings = aptSettings;
+    }
+
+    /** Returns the tools directory inside a cluster's engine directory. */
+    public static Path directory(Path engineDirectory) {
+        return engineDirectory.resolve(EngineDirectoryLayout.TOOLS);
+    }
+
+    /**
+     * Returns the directory with the programs, to be searched before the host's; it may not exist.
+     */
+    public Path bin() {
+        return directory.resolve("bin");
+    }
+
+    PackageDirectory packages() {
+        return new PackageDirectory(directory.resolve("programs"));
+    }
+
+    /** Returns whether a program is missing and apt is available to fetch it. */
+    public boolean needsFetch() {
+        return PACKAGES.keySet().stream().anyMatch(name -> !hostHas.test(name) && !isFetched(name))
+                && AptPackageFetcher.available();
+    }
+
+    private boolean isFetched(String name) {
+        return hasWrapper(name) && Files.isDirectory(packages().path());
+    }
+
+    private boolean hasWrapper(String name) {
+        return Files.exists(bin().resolve(name));
+    }
+
+    /** Returns why the last fetch failed; null if it succeeded or none was attempted. */
+    public @Nullable String failure() {
+        try {
+            return Files.readString(directory.resolve(FAILURE));
+        } catch (IOException none) {
+            return null;
+        }
+    }
+
+    /**
+     * Fetches the programs. If apt fails, {@link #failure} has the reason.
+     *
+     * @param progress receives a message for each slow step
+     */
+    public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
+        try (var _ = DirectoryLock.acquire(directory)) {
+            install(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
+            Files.deleteIfExists(directory.resolve(FAILURE));
+        } catch (ContainerRuntimeException failure) {
+            Files.writeString(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /**
+     * Unpacks the tools and writes their wrapper scripts. The caller must hold the directory lock.
+     */
+    void install(AptPackageFetcher apt) throws IOException {
+        var names =
+                PACKAGES.keySet().stream()
+                        .filter(name -> hasWrapper(name) || !hostHas.test(name))
+                        .sorted()
+                        .toList();
+        var desired =
+                new DebianPackageSet(
+                        "network tools (" + String.join(", ", names) + ")",
+                        names.stream().map(PACKAGES::get).distinct().toList());
+        var home = packages().path();
+        try {
+            apt.unpack(desired, packages().stage(), home);
+            packages().swap();
+        } finally {
+            FileTrees.delete(packages().staging());
+        }
+        for (var name : names) {
+            WrapperScriptWriter.write(bin().resolve(name), home, home);
+        }
+        packages().cleanUp();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.kaptan.scheduler.api;
+
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.event.EventType;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.scheduler.loop.SchedulingReporter;
+import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Reports scheduling results as Events and the {@code PodScheduled} condition, with upstream's
+ * messages.
+ */
+public final class ApiSchedulingReporter implements SchedulingReporter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApiSchedulingReporter.class);
+
+    private final KubernetesClient client;
+    private final RawApiRequestSender requests;
+    private final EventRecorder events;
+    private final InstantSource clock;
+
+    /** Whether the missing permission to report has been logged. */
+    private final AtomicBoolean forbiddenLogged = new AtomicBoolean();
+
+    public ApiSchedulingReporter(
+            KubernetesClient client, EventRecorder events, InstantSource clock) {
+        this.client = client;
+        this.requests = new RawApiRequestSender(client);
+        this.events = events;
+        this.clock = clock;
+    }
+
+    @Override
+    public void scheduled(PodInfo pod, String nodeName) {
+        String message = "Successfully assigned " + pod.name() + " to " + nodeName;
+        events.withSource(pod.schedulerName())
+                .record(reference(pod.name()), EventType.NORMAL, "Scheduled", message);
+    }
+
+    @Override
+    public void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode) {
+        report(pod, "Unschedulable", message, nominatedNode);
+    }
+
+    @Override
+    public void failed(PodInfo pod, String message) {
+        report(pod, "SchedulerError", message, null);
+    }
+
+    private void report(
+            PodInfo pod, String reason, String message, @Nullable String nominatedNode) {
+        events.withSource(pod.schedulerName())
+                .record(reference(pod.name()), EventType.WARNING, "FailedScheduling", message);
+        if (message.equals(pod.stage().unschedulableMessage()) && nominatedNode == null) {
+            return;
+        }
+        try {
+            patch(pod.name(), status(condition(pod, reason, message), nominatedNode));
+            forbiddenLogged.set(false);
+        } catch (ApiRequestException rejected) {
+            if (rejected.forbidden() && !forbiddenLogged.getAndSet(true)) {
+                LOG.warn(
+                        "not permitted to report why Pods are pending ({}): {}",
+                        message,
+                        rejected.getMessage());
+            } else {
+                LOG.debug(
+                        "failed to write the condition of {}: {}",
+                        pod.name(),
+                        rejected.getMessage());
+            }
+        }
+    }
+
+    private Map<String, Object> condition(PodInfo pod, String reason, String message) {
+        var condition = new LinkedHashMap<String, Object>();
+        condition.put("type", "PodScheduled");
+        condition.put("status", "False");
+        condition.put("reason", reason);
+        condition.put("message", message);
+        if (pod.stage().unschedulableMessage() == null) {
+            condition.put("lastTransitionTime", ApiTimestamps.seconds(clock.instant()));
+        }
+        return condition;
+    }
+
+    private static Map<String, Object> status(
+            Map<String, Object> condition, @Nullable String nominatedNode) {
+        var status = new LinkedHashMap<String, Object>();
+        status.put("conditions", List.of(condition));
+        if (nominatedNode != null) {
+            status.put("nominatedNodeName", nominatedNode);
+        }
+        return status;
+    }
+
+    private void patch(PodId name, Map<String, Object> status) {
+        // The UID prevents patching a recreated Pod with the same name.
+        var patch = Map.of("metadata", Map.of("uid", name.uid()), "status", status);
+        requests.send(
+                "PATCH",
+                "/api/v1/namespaces/" + name.namespace() + "/pods/" + name.name() + "/status",
+                "application/strategic-merge-patch+json",
+                client.getKubernetesSerialization().asJson(patch));
+    }
+
+    static ObjectReference reference(PodId pod) {
+        return new ObjectReferenceBuilder()
+                .withApiVersion("v1")
+                .withKind("Pod")
+                .withNamespace(pod.namespace())
+                .withName(pod.name())
+                .withUid(pod.uid())
+                .build();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kaptan.scheduler.cache;
+
+import dev.kaptan.scheduler.model.NodeInfo;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/** Interleaves Nodes by zone, so that a sample of Nodes covers all zones evenly. */
+final class NodeZoneInterleaver {
+
+    private NodeZoneInterleaver() {}
+
+    static List<NodeInfo> interleaved(Collection<NodeInfo> nodes) {
+        var zones = new LinkedHashMap<String, Deque<NodeInfo>>();
+        for (NodeInfo node : nodes) {
+            zones.computeIfAbsent(node.description().zone(), zone -> new ArrayDeque<>()).add(node);
+        }
+        var ordered = new ArrayList<NodeInfo>(nodes.size());
+        while (!zones.isEmpty()) {
+            for (Deque<NodeInfo> zone : zones.values()) {
+                ordered.add(zone.remove());
+            }
+            zones.values().removeIf(Deque::isEmpty);
+        }
+        return ordered;
+    }
+}

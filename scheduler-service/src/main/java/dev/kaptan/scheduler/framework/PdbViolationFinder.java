@@ -1,0 +1,38 @@
+package dev.kaptan.scheduler.framework;
+
+import dev.kaptan.scheduler.model.DisruptionBudget;
+import dev.kaptan.scheduler.model.PodInfo;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the Pods whose eviction would violate a PodDisruptionBudget. */
+final class PdbViolationFinder {
+
+    private PdbViolationFinder() {}
+
+    /**
+     * Returns the UIDs of the Pods that exceed a budget when all are evicted in the given order.
+     *
+     * @param pods highest priority first
+     */
+    static Set<String> violatingPods(Collection<PodInfo> pods, DisruptionBudgetLookup budgets) {
+        Map<String, List<DisruptionBudget>> known = new HashMap<>();
+        // by identity, because two budgets may be equal
+        var used = new IdentityHashMap<DisruptionBudget, Integer>();
+        var broken = new HashSet<String>();
+        for (var pod : pods) {
+            for (var budget : known.computeIfAbsent(pod.name().namespace(), budgets::inNamespace)) {
+                if (budget.covers(pod) && used.merge(budget, 1, Integer::sum) > budget.allowed()) {
+                    broken.add(pod.uid());
+                }
+            }
+        }
+        return broken;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kaptan.scheduler.volume;
+
+import dev.kaptan.scheduler.model.PodInfo;
+
+import java.util.Map;
+import java.util.Set;
+
+/** Looks up the CSI attach limits of Nodes and the volumes that count toward them. */
+public interface CsiVolumeLimitLookup {
+
+    /** The limits for a cluster without CSI drivers. */
+    CsiVolumeLimitLookup NONE =
+            new CsiVolumeLimitLookup() {
+                @Override
+                public Set<CsiVolumeId> volumesOf(PodInfo pod) {
+                    return Set.of();
+                }
+
+                @Override
+                public Set<CsiVolumeId> attachedTo(String node) {
+                    return Set.of();
+                }
+
+                @Override
+                public Map<String, Integer> limitsOn(String node) {
+                    return Map.of();
+                }
+            };
+
+    /** Returns the existing and to-be-provisioned volumes of a Pod's claims. */
+    Set<CsiVolumeId> volumesOf(PodInfo pod);
+
+    /** Returns the volumes attached to a Node, including those that no Pod uses any more. */
+    Set<CsiVolumeId> attachedTo(String node);
+
+    /** Returns a Node's attach limit per driver. Drivers without a limit are absent. */
+    Map<String, Integer> limitsOn(String node);
+}

@@ -1,0 +1,75 @@
+package dev.kaptan.state.ratis;
+
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.FollowerInfo;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+
+/**
+ * Decides whether the leader tells a follower that it is still starting. A starting follower
+ * neither votes nor starts elections. Learners are always starting; voters are starting until they
+ * have the current configuration entry. A follower that has started ignores the flag.
+ *
+ * <p>Ratis' own logic has three bugs. A promoted learner cannot vote until the leader changes,
+ * because only new voters count as caught up (LeaderStateImpl.checkStaging). A new leader tells
+ * learners that they have started; a learner that then loses its leader starts an election, finds
+ * that it is not a voter, and shuts down. A new voter counts as caught up before its own log lists
+ * it as a voter, with the same result.
+ */
+final class FollowerStartupTracker {
+
+    private static final Method CATCH_UP = method("catchUp");
+
+    private final RaftGroupView raft;
+    private final FollowerInfo follower;
+    private final RaftPeerId peer;
+
+    FollowerStartupTracker(RaftGroupView raft, FollowerInfo follower) {
+        this.raft = raft;
+        this.follower = follower;
+        this.peer = follower.getId();
+    }
+
+    /**
+     * @param ratisDecision the value that Ratis itself would send to the follower
+     */
+    boolean isStarting(boolean ratisDecision) {
+        boolean learner = raft.isLearner(peer);
+        if (!ratisDecision) {
+            return learner || !hasCurrentConfiguration();
+        }
+        boolean promoted = raft.isConfigurationStable() && raft.isVoter(peer);
+        if (learner || promoted) {
+            // Mark the member as caught up; otherwise Ratis drops it when another new member fails
+            // to join.
+            catchUp();
+        }
+        return !promoted;
+    }
+
+    private boolean hasCurrentConfiguration() {
+        return follower.getMatchIndex() >= raft.configurationIndex();
+    }
+
+    private void catchUp() {
+        try {
+            CATCH_UP.invoke(follower);
+        } catch (IllegalAccessException | InvocationTargetException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Uses reflection because Ratis has no public API for this. */
+    private static Method method(String name) {
+        try {
+            var found =
+                    Class.forName("org.apache.ratis.server.impl.FollowerInfoImpl")
+                            .getDeclaredMethod(name);
+            found.setAccessible(true);
+            return found;
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kaptan.state.ratis;
+
+/**
+ * The calls between members other than Raft's own messages. The ordinals are part of the wire
+ * protocol.
+ */
+enum PeerCallType {
+    /** Asks the leader to append an entry. */
+    PROPOSE,
+    /** Asks the leader for the index that a linearizable read must wait for. */
+    READ_INDEX,
+    /** Asks a member for its current term. */
+    TERM,
+    /** Queries the leader's state machine. */
+    QUERY,
+    /** Asks a peer for its member list. */
+    MEMBERS,
+    /**
+     * Tells a member that the sender has started and wants to join; it forwards this to the leader.
+     */
+    JOIN,
+    /** Asks the leader to admit a member. */
+    ADMIT,
+    /** Asks the leader to change the membership. */
+    CHANGE,
+    /** Tells the leader that its entries do not fit on the sender's disk. */
+    DISK_FULL;
+
+    /** Returns whether handling the call never blocks. */
+    boolean isNonBlocking() {
+        return switch (this) {
+            case PROPOSE, READ_INDEX, TERM, DISK_FULL -> true;
+            case QUERY, MEMBERS, JOIN, ADMIT, CHANGE -> false;
+        };
+    }
+}

@@ -1,0 +1,10 @@
+package dev.kaptan.state.postgres;
+
+import org.springframework.data.annotation.Id;
+import org.springframework.data.relational.core.mapping.Table;
+
+import java.util.UUID;
+
+/** A log entry, with the store's revision and compacted revision after it. */
+@Table("batch")
+record LogEntryRow(@Id long index, UUID id, long revision, long compacted) {}

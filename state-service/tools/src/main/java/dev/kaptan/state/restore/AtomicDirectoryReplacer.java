@@ -1,0 +1,130 @@
+package dev.kaptan.state.restore;
+
+import dev.kaptan.state.codec.Fsync;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Replaces several directories under one parent atomically, even across a crash. Each new directory
+ * is written as {@code NAME.restoring}. Once the file {@code restore-committed} exists, all of them
+ * take effect and {@link #finish} resumes an interrupted replacement; before that, none does.
+ *
+ * <p>Each old directory is kept as {@code NAME.replaced} until the next replacement.
+ *
+ * @param names all directories that may be replaced; nothing else under the parent is touched
+ */
+public record AtomicDirectoryReplacer(Path parent, List<String> names) {
+
+    private static final String COMMITTED = "restore-committed";
+    private static final String RESTORING = ".restoring";
+    private static final String REPLACED = ".replaced";
+
+    /** A file system change that is atomic or idempotent. */
+    interface FileSystemStep {
+        void run() throws IOException;
+    }
+
+    /** Creates and returns the empty staging directory that will become {@code name}. */
+    public Path stage(String name) throws IOException {
+        var staged = parent.resolve(name + RESTORING);
+        delete(staged);
+        return Files.createDirectories(staged);
+    }
+
+    /**
+     * Replaces the named directories with their staged versions.
+     *
+     * @throws IOException if a member is running on one of them
+     */
+    public void commit(List<String> names) throws IOException {
+        for (var name : names) {
+            requireUnused(parent.resolve(name));
+        }
+        var unfinished = parent.resolve(COMMITTED + ".new");
+        Files.write(unfinished, names);
+        Fsync.sync(unfinished);
+        Files.move(unfinished, parent.resolve(COMMITTED), StandardCopyOption.ATOMIC_MOVE);
+        Fsync.sync(parent);
+        finish();
+    }
+
+    /**
+     * Completes an interrupted replacement if it was committed, and otherwise removes its
+     * leftovers. Call this before using anything under the parent.
+     */
+    public void finish() throws IOException {
+        for (var step : remainingSteps()) {
+            step.run();
+        }
+    }
+
+    List<FileSystemStep> remainingSteps() throws IOException {
+        var steps = new ArrayList<FileSystemStep>();
+        var committed = parent.resolve(COMMITTED);
+        if (Files.exists(committed)) {
+            for (var name : Files.readAllLines(committed)) {
+                replace(name, steps);
+            }
+            steps.add(() -> Fsync.sync(parent));
+            steps.add(() -> Files.delete(committed));
+        } else {
+            for (var staged : stagedDirectories()) {
+                steps.add(() -> delete(staged));
+            }
+        }
+        return steps;
+    }
+
+    private void replace(String name, List<FileSystemStep> steps) {
+        var target = parent.resolve(name);
+        var staged = parent.resolve(name + RESTORING);
+        var replaced = parent.resolve(name + REPLACED);
+        if (!Files.exists(staged)) {
+            return;
+        }
+        if (Files.exists(target)) {
+            steps.add(() -> delete(replaced));
+            steps.add(() -> Files.move(target, replaced, StandardCopyOption.ATOMIC_MOVE));
+        }
+        steps.add(() -> Files.move(staged, target, StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    private List<Path> stagedDirectories() {
+        return names.stream()
+                .map(name -> parent.resolve(name + RESTORING))
+                .filter(Files::exists)
+                .toList();
+    }
+
+    /** Fails if a running member holds the directory's lock file. */
+    private static void requireUnused(Path directory) throws IOException {
+        var lock = directory.resolve("lock");
+        if (!Files.exists(lock)) {
+            return;
+        }
+        try (var channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+            if (channel.tryLock() == null) {
+                throw new IOException("a member is running on " + directory + ": stop it first");
+            }
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (var files = Files.walk(directory)) {
+            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
