@@ -3,12 +3,15 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.audit.AuditCommand;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.pki.PkiCommand;
+import dev.kaptan.cli.startup.InterruptNotice;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 
 import java.util.List;
@@ -95,6 +98,7 @@ public final class KaptanCommand implements Runnable {
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(HELP_WIDTH)
                 .setUsageHelpLongOptionsMaxWidth(HELP_WIDTH / 3)
+                .setExecutionStrategy(KaptanCommand::execute)
                 .setParameterExceptionHandler(
                         (failure, _) -> fail(failure.getCommandLine(), failure))
                 .setExecutionExceptionHandler((failure, command, _) -> fail(command, failure));
@@ -130,6 +134,22 @@ public final class KaptanCommand implements Runnable {
                 .commandListHeading("%nCommands:%n")
                 .footerHeading(spec.usageMessage().footer().length == 0 ? "" : "%nExamples:%n");
         command.getSubcommands().values().forEach(KaptanCommand::complete);
+    }
+
+    private static int execute(ParseResult parsed) {
+        if (parsed.hasSubcommand() && runsUntilStopped(parsed.subcommand())) {
+            return new RunLast().execute(parsed);
+        }
+        try (var _ = InterruptNotice.open("run the command again to complete it")) {
+            return new RunLast().execute(parsed);
+        }
+    }
+
+    /** Returns whether a signal is the normal way to end the command. */
+    private static boolean runsUntilStopped(ParseResult command) {
+        return command.commandSpec().usageMessage().hidden()
+                || command.commandSpec().userObject() instanceof LogsCommand
+                || command.hasMatchedOption("--foreground");
     }
 
     private static int fail(CommandLine command, Exception failure) {

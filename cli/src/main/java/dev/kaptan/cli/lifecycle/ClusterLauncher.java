@@ -2,6 +2,7 @@ package dev.kaptan.cli.lifecycle;
 
 import dev.kaptan.cli.install.AotCache;
 import dev.kaptan.cli.install.JvmCommandLineBuilder;
+import dev.kaptan.cli.startup.InterruptNotice;
 import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.cli.supervisor.SupervisorMain;
 
@@ -96,16 +97,11 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
 
     /** Waits for a cluster that is starting; see {@link #start}. */
     public SupervisorClient.Ready awaitReady() throws IOException {
-        var interrupted =
-                new Thread(() ->
-                        System.err.println(
-                                ERROR
-                                        + "interrupted; the cluster keeps starting, and "
-                                        + cluster.command("down")
-                                        + " stops it"));
-        Runtime.getRuntime().addShutdownHook(interrupted);
-        var ready = new SupervisorClient(cluster.layout()).awaitReady(this::step);
-        Runtime.getRuntime().removeShutdownHook(interrupted);
+        SupervisorClient.Ready ready;
+        var advice = "the cluster keeps starting, and " + cluster.command("down") + " stops it";
+        try (var _ = InterruptNotice.open(advice)) {
+            ready = new SupervisorClient(cluster.layout()).awaitReady(this::step);
+        }
         if (ready == null) {
             throw failure(
                     output(),

@@ -7,6 +7,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.cli.supervisor.RestartHistory;
+import dev.kaptan.service.RootCause;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreStatusReport;
 import dev.kaptan.state.client.StoreStatusReport.MemberReport;
@@ -74,7 +75,9 @@ public record StatusReport(
                         storeProblem,
                         restarts);
             } catch (KubernetesClientException e) {
-                var state = "does not respond: " + e.getMessage();
+                var state =
+                        "does not respond: "
+                                + (e.getStatus() == null ? RootCause.message(e) : e.getMessage());
                 return new StatusReport(
                         url,
                         state,

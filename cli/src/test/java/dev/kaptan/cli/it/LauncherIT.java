@@ -8,6 +8,8 @@ import dev.kaptan.cli.datadir.DataDirectoryMarker;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -210,6 +212,28 @@ class LauncherIT {
                         .with(BUILT)
                         .run(TIMEOUT);
         assertThat(words.orThrow().lines()).containsExactly("staging", "clean", "snapshot");
+    }
+
+    /** The marker is a pipe, so the command is certain to be running when the signal arrives. */
+    @ParameterizedTest
+    @ValueSource(strings = {"up", "down", "reset", "snapshot save one"})
+    void anInterruptedCommandPrintsOneLine(String command) {
+        var script =
+                """
+                mkfifo "$1/kaptan-format"
+                ./kaptan $2 --data-dir "$1" 2>&1 &
+                exec 3>"$1/kaptan-format"
+                kill $!
+                wait $! || echo $?
+                """;
+        var result =
+                ExternalCommand.of("bash", "-c", script, "bash", directory.toString(), command)
+                        .in(TestCluster.ROOT)
+                        .with(BUILT)
+                        .run(TIMEOUT);
+        assertThat(result.orThrow().lines())
+                .containsExactly(
+                        "kaptan: interrupted; run the command again to complete it", "143");
     }
 
     @Test
