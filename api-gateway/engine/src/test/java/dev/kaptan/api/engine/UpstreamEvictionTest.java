@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,6 +64,28 @@ class UpstreamEvictionTest {
         var untouched = cluster.get(PODS + "/known");
         assertThat(Json.text(untouched, "metadata", "resourceVersion")).isEqualTo(known);
         assertThat(TestServer.code(cluster.send(evictionOf("known", known)))).isEqualTo(201);
+    }
+
+    /** As kube-apiserver 1.34.3 responds. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{}",
+                "{\"matchExpressions\":[{\"key\":\"app\",\"operator\":\"DoesNotExist\"}]}"
+            })
+    void aBudgetProtectsAPodWithoutLabels(String selector) {
+        create(Json.object().put("phase", "Running").put("ready", true), "bare");
+        var pod = cluster.get(PODS + "/bare");
+        Json.ensureObject(pod, "metadata").remove("labels");
+        cluster.put(PODS + "/bare", pod);
+        cluster.post(
+                BUDGETS,
+                """
+                {"metadata":{"name":"all"},"spec":{"minAvailable":1,"selector":%s}}
+                """
+                        .formatted(selector));
+        var eviction = call("POST", PODS + "/bare/eviction", "{\"metadata\":{\"name\":\"bare\"}}");
+        assertThat(cluster.failure(eviction).status().code()).isEqualTo(429);
     }
 
     private static TestServer.Call evictionOf(String pod, String resourceVersion) {

@@ -76,12 +76,10 @@ final class DisruptionBudgetEnforcer {
                         .contains(Json.text(pod, "status", "phase"));
     }
 
-    /** A Pod without labels belongs to no budget, not even to one that selects everything. */
+    /** An empty selector matches every Pod, and a missing one matches none. */
     private static boolean selects(ObjectNode budget, JsonNode labels) {
         JsonNode selector = Json.at(budget, "spec", "selector");
-        return selector.isObject()
-                && !labels.isEmpty()
-                && LabelSelector.of(selector).matches(labels);
+        return selector.isObject() && LabelSelector.of(selector).matches(labels);
     }
 
     private void checkAndDecrement(
