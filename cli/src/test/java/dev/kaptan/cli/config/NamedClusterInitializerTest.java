@@ -2,6 +2,7 @@ package dev.kaptan.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
@@ -42,6 +43,7 @@ class NamedClusterInitializerTest {
         assertThat(ports("third", Map.of(ClusterSetting.PORT, "21443")))
                 .startsWith(21443)
                 .doesNotContain(2379);
-        assertThat(checkout.resolve(".kaptan-first/name")).hasContent("first");
+        assertThat(ClusterMetadata.read(checkout.resolve(".kaptan-first")).name())
+                .isEqualTo("first");
     }
 }

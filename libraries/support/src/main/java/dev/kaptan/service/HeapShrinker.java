@@ -26,7 +26,7 @@ public final class HeapShrinker implements AutoCloseable {
     private HeapShrinker(HeapShrinkPolicy initial) {
         thread =
                 BlockingIoThreads.builder()
-                        .name("heap-reconciler")
+                        .name("heap-shrinker")
                         .start(() -> checkPeriodically(initial));
     }
 

@@ -36,7 +36,7 @@ public final class EngineSupervisor implements AutoCloseable {
         this.engine = engine;
         this.attempt = attempt;
         this.retry = retry;
-        this.thread = Thread.ofVirtual().name("engine-reconciler").unstarted(this::supervise);
+        this.thread = Thread.ofVirtual().name("engine-supervisor").unstarted(this::supervise);
     }
 
     /**
