@@ -49,9 +49,7 @@ final class AllControllersFactory implements ControlLoopFactory {
     private final ControllerSettings settings;
     private final NodeHeartbeatTracker heartbeats;
 
-    /**
-     * @param heartbeats the observed node heartbeats, which are kept across leadership terms
-     */
+    /** Creates a factory whose node heartbeat tracker is kept across leadership terms. */
     AllControllersFactory(ControllerSettings settings, NodeHeartbeatTracker heartbeats) {
         this.settings = settings;
         this.heartbeats = heartbeats;
@@ -110,8 +108,8 @@ final class AllControllersFactory implements ControlLoopFactory {
         }
         if (settings.clusterDns() != null) {
             loops.add(new DnsServiceController(settings.clusterDns(), context));
-            // Node agents serve DNS, Gateways and snapshots, so a cluster without built-in DNS gets
-            // none of their CRDs.
+            // Run these controllers only with built-in DNS: like DNS, Gateways and volume snapshots
+            // need Kaptan's node agents.
             loops.add(new GatewayController(context));
             loops.add(new SnapshotController(context));
         }

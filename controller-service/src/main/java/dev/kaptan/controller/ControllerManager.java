@@ -26,10 +26,10 @@ public final class ControllerManager implements AutoCloseable {
     private final @Nullable SharedInformers standbyInformers;
 
     /**
-     * Creates the controllers; they make no API requests before {@link #start}.
+     * Creates the controllers; they make no API requests before {@link #start}. The caller remains
+     * responsible for closing {@code client}, {@code controllers} and {@code events}.
      *
      * @param election null to disable leader election
-     * @param client remains owned by the caller, as do {@code controllers} and {@code events}
      */
     public ControllerManager(
             ControllerSettings settings,

@@ -3,7 +3,9 @@ package dev.kaptan.controller;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Reports healthy while on standby, and as the leader once the informers have synced. */
+/**
+ * Reports a standby instance as healthy, and the leader as healthy once its informers have synced.
+ */
 final class LeadershipHealthIndicator implements HealthIndicator {
     private final ControllerManager manager;
 

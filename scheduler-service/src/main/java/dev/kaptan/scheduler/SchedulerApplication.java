@@ -24,8 +24,7 @@ public final class SchedulerApplication {
         JvmDnsCacheSettings.shortenTtl();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
-        // All scheduler threads are daemon threads: without this the process would exit
-        // immediately.
+        // Keep the JVM alive, because all scheduler threads are daemon threads.
         application.setKeepAlive(true);
         application.run(args);
         HeapShrinker.start();

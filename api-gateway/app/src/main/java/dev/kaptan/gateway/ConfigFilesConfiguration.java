@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Spring configuration for TLS, authentication, authorization and encryption from files, most of
- * which are reloaded without a restart.
+ * Spring configuration for the TLS, authentication, authorization and encryption files. Most of
+ * them are reloaded without a restart.
  */
 @Configuration(proxyBeanMethods = false)
 class ConfigFilesConfiguration {
@@ -58,7 +58,7 @@ class ConfigFilesConfiguration {
                 });
     }
 
-    /** The token authenticators other than the one for service accounts. */
+    /** Creates all token authenticators except the one for ServiceAccount tokens. */
     @Bean
     AuthenticatorConfig tokens(
             GatewayProperties properties,

@@ -45,7 +45,7 @@ class EngineConfiguration {
         return new WebhookClient();
     }
 
-    /** Creates the engine. Tests replace it to put another engine behind the gateway. */
+    /** Creates the API engine. Tests replace this factory to use a different engine. */
     @FunctionalInterface
     interface EngineFactory {
         ApiServer start(ApiServerConfig config);

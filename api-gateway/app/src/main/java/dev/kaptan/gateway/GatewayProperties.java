@@ -26,7 +26,8 @@ import java.util.Set;
  *
  * @param listen the address of the HTTPS server; port 0 picks a free port
  * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration} file, shared by all
- *     gateways of a store and reloaded at runtime. If absent, objects are stored unencrypted
+ *     gateways that use the same store and reloaded at runtime. If absent, objects are stored
+ *     unencrypted
  * @param authenticationConfig upstream's {@code AuthenticationConfiguration} file with identity
  *     providers
  * @param authorizationConfig upstream's {@code AuthorizationConfiguration} file with the
@@ -36,8 +37,8 @@ import java.util.Set;
  * @param serviceCidr the IP range of Services
  * @param advertiseAddress the address at which Pods reach this server. Defaults to the listen
  *     address or, if that is a loopback or wildcard address, to the host's first address
- * @param bridgeAddress the host's address on the Pod bridge, for the only API server of a
- *     single-host cluster that listens on loopback. The server also listens there as soon as the
+ * @param bridgeAddress the host's address on the Pod bridge. Use it in a single-host cluster whose
+ *     only API server listens on loopback. The server also listens on this address as soon as the
  *     bridge exists, and publishes this address instead of {@code advertiseAddress}
  * @param anonymous whether requests without credentials proceed as {@code system:anonymous}. By
  *     default they do, unless {@code authenticationConfig} specifies otherwise
@@ -158,7 +159,7 @@ public record GatewayProperties(
      * @param endpoints the URLs of its etcd v3 endpoints
      * @param certificate the client certificate, if the store requires one
      * @param key the private key of that certificate
-     * @param ca the CA of the servers; only for https
+     * @param ca the CA that verifies the endpoints; only for https
      */
     public record Store(
             List<URI> endpoints,
@@ -195,8 +196,8 @@ public record GatewayProperties(
      * The settings for service account tokens.
      *
      * @param signingKey the PEM file of the key that signs tokens
-     * @param verificationKey defaults to the signing key's path with {@code .pub} instead of {@code
-     *     .key}
+     * @param verificationKey the public key file; defaults to the signing key's path with {@code
+     *     .pub} instead of {@code .key}
      * @param issuer the {@code iss} claim of tokens
      */
     public record ServiceAccount(
@@ -305,7 +306,8 @@ public record GatewayProperties(
     }
 
     /**
-     * Upstream's {@code --oidc-*} flags: one identity provider, instead of a configuration file.
+     * Upstream's {@code --oidc-*} flags, which configure a single identity provider without a
+     * configuration file.
      *
      * @param issuerUrl the provider's HTTPS URL
      * @param clientId the audience of its tokens
@@ -385,7 +387,8 @@ public record GatewayProperties(
     }
 
     /**
-     * The credentials for kubelets. If absent, streams to nodes are unavailable.
+     * The credentials for connecting to kubelets. If absent, logs, exec, attach and port-forward
+     * are unavailable.
      *
      * @param certificate the client certificate
      * @param key the private key of that certificate
@@ -400,8 +403,8 @@ public record GatewayProperties(
     }
 
     /**
-     * The credentials with which this server authenticates to extension API servers (APIServices),
-     * which then trust the user that it reports. If absent, they cannot authenticate it.
+     * The credentials with which this server authenticates to extension API servers (APIServices).
+     * Without them, those servers cannot trust the user identities that this server forwards.
      *
      * @param certificate the client certificate
      * @param key the private key of that certificate
@@ -420,7 +423,7 @@ public record GatewayProperties(
      *
      * @param delayDuration upstream's {@code --shutdown-delay-duration}: how long the server keeps
      *     serving after {@code /readyz} fails, so that load balancers can notice
-     * @param timeout how long in-flight requests may run after that before they are aborted
+     * @param timeout how long in-flight requests may run after the delay before they are aborted
      */
     public record Shutdown(
             @DefaultValue("0s") Duration delayDuration, @DefaultValue("5s") Duration timeout) {

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
-    /** As in upstream, a request may be queued for at most its timeout divided by this number. */
+    /** The maximum queue wait is the request timeout divided by this, as in upstream. */
     private static final int QUEUE_WAIT_DIVISOR = 4;
 
     @Bean
@@ -75,8 +75,8 @@ class SecurityConfiguration {
     }
 
     /**
-     * Holds the audit filter, or null if auditing is disabled. Closed after the web server, so that
-     * the last requests are audited.
+     * Holds the audit filter, which is null if auditing is disabled. This bean is closed after the
+     * web server, so that the last requests are still audited.
      */
     record AuditFilterHolder(@Nullable AuditFilter filter) implements AutoCloseable {
         @Override

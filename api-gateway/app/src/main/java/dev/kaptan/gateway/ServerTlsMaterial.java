@@ -19,6 +19,8 @@ record ServerTlsMaterial(
         Supplier<List<X509Certificate>> clientAuthorities) {
 
     /**
+     * Loads the TLS files and watches them for changes.
+     *
      * @param authorities notified when the client CAs change
      * @throws IllegalArgumentException if a file is invalid
      */

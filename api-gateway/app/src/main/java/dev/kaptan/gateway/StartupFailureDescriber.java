@@ -35,7 +35,7 @@ final class StartupFailureDescriber {
         return null;
     }
 
-    /** Returns the property that failed to bind, unless the message already names it. */
+    /** Returns the unbindable property's name as a prefix, unless the message has it. */
     private static String boundProperty(Throwable failure, String message) {
         var bind = cause(failure, BindException.class);
         return bind == null || message.startsWith("kaptan.") ? "" : bind.getName() + ": ";

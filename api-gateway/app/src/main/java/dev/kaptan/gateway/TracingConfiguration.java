@@ -16,8 +16,9 @@ import org.springframework.context.annotation.Configuration;
 import java.time.Clock;
 
 /**
- * Enables request tracing if Spring Boot's property names a collector. Boot's own
- * auto-configuration would load the library in every process that has it on the class path.
+ * Enables request tracing if Spring Boot's OTLP endpoint property is set. Boot's own
+ * auto-configuration is not used, because it would load OpenTelemetry in every process that has it
+ * on the class path.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(TracingConfiguration.ENDPOINT)
@@ -26,7 +27,8 @@ class TracingConfiguration {
     static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
     /**
-     * Wraps the filter, because a filter bean would also be registered ahead of the security chain.
+     * Hides the filter from Spring Boot, which would register a {@code Filter} bean a second time,
+     * ahead of the security chain.
      */
     record TracingFilterHolder(Filter filter) {}
 

@@ -50,7 +50,10 @@ class WebConfiguration {
 
     static final int ENTRY_ORDER = Ordered.HIGHEST_PRECEDENCE;
 
-    /** Request bodies may use the heap size divided by this. Decoding multiplies their size. */
+    /**
+     * Request bodies may use the heap size divided by this number. The share is small, because
+     * decoded bodies are several times larger.
+     */
     private static final int REQUEST_BODY_HEAP_DIVISOR = 16;
 
     private static final int RESPONSE_HEAP_DIVISOR = 8;
@@ -187,7 +190,7 @@ class WebConfiguration {
         return registration;
     }
 
-    /** Registers Swagger UI ahead of the security chain, so that it opens without a token. */
+    /** Registers Swagger UI ahead of the security chain, so that it loads without a token. */
     @Bean
     FilterRegistrationBean<SwaggerUiFilter> swaggerUi() {
         var registration = new FilterRegistrationBean<>(new SwaggerUiFilter());

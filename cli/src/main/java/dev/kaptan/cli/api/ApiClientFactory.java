@@ -12,8 +12,8 @@ import java.nio.file.Path;
 public final class ApiClientFactory {
 
     /**
-     * The readiness path without the KMS check, because unencrypted resources are served without
-     * the plugin.
+     * The readiness path. It excludes the KMS check, because the API server can serve unencrypted
+     * resources while a KMS plugin is down.
      */
     public static final String READYZ_PATH = "/readyz?exclude=kms-providers";
 
@@ -22,8 +22,7 @@ public final class ApiClientFactory {
     public static KubernetesClient client(Path kubeconfig) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         config.setRequestRetryBackoffLimit(0);
-        // The timeout includes the TLS handshake; a stopped server refuses the connection
-        // immediately.
+        // Allow for a slow TLS handshake. A stopped server still fails immediately.
         config.setConnectionTimeout(20_000);
         config.setRequestTimeout(20_000);
         return NameValidatingClient.of(new KubernetesClientBuilder().withConfig(config).build());

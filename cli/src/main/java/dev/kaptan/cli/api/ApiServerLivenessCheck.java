@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the API server handles requests. The store is not checked: a restart does not repair
- * etcd or restore a quorum, and would interrupt DNS and Ingress.
+ * Checks that the API server handles requests. It does not check the store, because restarting this
+ * process would not repair etcd or restore a quorum, but would interrupt DNS and Ingress.
  */
 public final class ApiServerLivenessCheck implements BooleanSupplier, AutoCloseable {
 

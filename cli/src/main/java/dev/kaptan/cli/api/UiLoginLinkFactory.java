@@ -18,7 +18,8 @@ public final class UiLoginLinkFactory {
      */
     public static String create(Path kubeconfig) {
         try (var client = ApiClientFactory.client(kubeconfig)) {
-            // The URL fragment stays in the browser, so servers and proxies do not log it.
+            // Put the code in the URL fragment, which browsers do not send, so that it is never
+            // logged.
             return client.getMasterUrl() + "ui/#code=" + code(client);
         }
     }
@@ -29,7 +30,7 @@ public final class UiLoginLinkFactory {
         return String.valueOf(fields.get("code"));
     }
 
-    /** Returns a line with the link for the startup output; empty if no link can be created. */
+    /** Returns the login link as a line of startup output, or an empty string on failure. */
     public static String describe(Path kubeconfig) {
         try {
             return "Open the web UI with this one-time login link: %s%n"

@@ -1,4 +1,4 @@
-/** Clients of a running cluster's API for the commands. */
+/** Kubernetes API clients for the CLI commands. */
 @NullMarked
 package dev.kaptan.cli.api;
 

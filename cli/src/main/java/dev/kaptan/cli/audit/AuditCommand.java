@@ -120,7 +120,9 @@ public final class AuditCommand implements Callable<Integer> {
         return changes.get() == 0 ? 1 : 0;
     }
 
-    /** Passes the events that mention a name to the consumer. The last line may be incomplete. */
+    /**
+     * Passes each audit event that mentions the name to {@code reader}, skipping incomplete lines.
+     */
     private void read(String name, Consumer<ObjectNode> reader) throws IOException {
         for (Path file : files(currentLog())) {
             try (var lines = Files.lines(file)) {
@@ -154,10 +156,7 @@ public final class AuditCommand implements Callable<Integer> {
         return file;
     }
 
-    /**
-     * Returns the rotated log files, which share the current file's prefix, followed by the current
-     * file.
-     */
+    /** Returns the rotated audit log files, followed by the current one. */
     private static List<Path> files(Path current) throws IOException {
         String name = current.getFileName().toString().replaceFirst("\\.log$", "");
         try (var all = Files.list(current.toAbsolutePath().getParent())) {
@@ -167,7 +166,6 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns whether the file is the current log or a rotated one. */
     private static boolean isLogFile(String name, String file) {
         return file.startsWith(name)
                 && file.substring(name.length()).matches("(-\\d{4}-.*)?\\.log");

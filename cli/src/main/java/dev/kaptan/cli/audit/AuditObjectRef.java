@@ -12,14 +12,15 @@ import java.util.Set;
 /**
  * An object reference in kubectl's form, such as {@code deployment/web}.
  *
- * @param resources the possible plural resource names, because those of custom kinds are not known
- *     here
+ * @param resources guesses at the plural resource name, which is not known for custom kinds
  * @param namespace the object's namespace, if it is namespaced
  */
 record AuditObjectRef(Set<String> resources, String namespace, String name) {
 
     /**
-     * @throws IllegalArgumentException if the text is not of the form kind/name
+     * Parses a reference of the form {@code kind/name}.
+     *
+     * @throws IllegalArgumentException if the text has another form
      */
     static AuditObjectRef of(String text, String namespace) {
         String[] parts = text.split("/", 2);

@@ -16,7 +16,7 @@ import java.util.Set;
  * One successful write to an object.
  *
  * @param client the user agent, for example {@code kubectl/v1.35.0}
- * @param summary the verb, plus the fields that a patch set if the log has them
+ * @param summary the verb and, if the audit log has the patch body, the patched fields
  */
 record AuditedWrite(String time, String user, String client, String summary) {
 
@@ -28,8 +28,9 @@ record AuditedWrite(String time, String user, String client, String summary) {
     private static final int MAX_VALUE_LENGTH = 60;
 
     /**
+     * Returns the write that an audit event records, or null if it did not change the target.
+     *
      * @param includeStatus whether to include status updates by controllers
-     * @return null if the event did not change the target
      */
     static @Nullable AuditedWrite of(
             ObjectNode event, AuditObjectRef target, boolean includeStatus) {
@@ -69,7 +70,10 @@ record AuditedWrite(String time, String user, String client, String summary) {
         return set.isEmpty() ? "" : ": " + String.join(", ", set);
     }
 
-    /** Collects a JSON Patch (RFC 6902) operation, in the same notation as other patch types. */
+    /**
+     * Adds the field that a JSON Patch (RFC 6902) operation changes to {@code set}, as a dotted
+     * path.
+     */
     private static void collect(JsonNode operation, List<String> set) {
         String path = Json.text(operation, "path").replaceFirst("^/", "").replace('/', '.');
         path = path.replace("~1", "/").replace("~0", "~");
@@ -81,8 +85,8 @@ record AuditedWrite(String time, String user, String client, String summary) {
     }
 
     /**
-     * Collects the leaf fields of a patch, except those that identify the object or are only meant
-     * for tools.
+     * Adds the leaf fields of a patch to {@code set}, skipping identity fields, kubectl annotations
+     * and {@code $setElementOrder} directives.
      */
     private static void collect(JsonNode patch, String path, List<String> set) {
         if (path.startsWith("metadata.annotations.kubectl.kubernetes.io/")

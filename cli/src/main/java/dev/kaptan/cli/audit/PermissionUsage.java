@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class PermissionUsage {
 
-    /** Groups that are not specific to a user, so their permissions are not reported. */
+    /** Groups that contain every user. Their permissions are not reported as unused. */
     private static final Set<String> ALL_USER_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated");
 
@@ -94,8 +94,8 @@ public final class PermissionUsage {
     }
 
     /**
-     * Returns the permissions that the user has but never used, one per line with the binding that
-     * grants it: {@code RoleBinding shop/ops, ClusterRole edit: delete pods}.
+     * Returns one line for each permission that the user has never used, such as {@code RoleBinding
+     * shop/ops, ClusterRole edit: delete pods}.
      */
     public List<String> unused(List<ResolvedBinding> grants) {
         var unused = new ArrayList<String>();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The agent endpoint of a ready node. */
+/** The kubelet API endpoint of a ready node. */
 record AgentEndpoint(String node, URI address) {
 
     /**

@@ -25,7 +25,7 @@ record AuthorizationProbe(KubernetesClient client) {
     private static final String OTHER_NODE =
             "{apiVersion: v1, kind: Node, metadata: {name: kaptan-other}}";
 
-    /** Returns what a user without any role is allowed to do. */
+    /** Returns the sensitive requests that a user without any role is allowed to make. */
     List<String> allowedWithoutRoles() {
         var allowed = new ArrayList<String>();
         for (String resource : List.of("secrets", "pods", "nodes")) {
@@ -39,7 +39,8 @@ record AuthorizationProbe(KubernetesClient client) {
     }
 
     /**
-     * Probes with a SelfSubjectAccessReview, which a default RBAC role allows every user to create.
+     * Detects RBAC by checking that any user may create a SelfSubjectAccessReview, as a default
+     * role allows.
      */
     boolean isRbacEnabled() {
         return allows(
@@ -52,8 +53,8 @@ record AuthorizationProbe(KubernetesClient client) {
     }
 
     /**
-     * Probes whether a node may get its own Node, which only the Node authorizer allows, but not
-     * list Secrets.
+     * Detects the Node authorizer by checking that a node may get its own Node but not list
+     * Secrets.
      */
     boolean isNodeAuthorizerEnabled() {
         var groups = List.of("system:nodes", AUTHENTICATED);

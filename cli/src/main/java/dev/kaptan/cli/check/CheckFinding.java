@@ -10,7 +10,7 @@ public record CheckFinding(String number, String title, Result result, String ad
 
     public enum Result {
         PASS,
-        /** Should be reviewed, but is legitimate in some clusters. */
+        /** The finding should be reviewed, but is legitimate in some clusters. */
         WARN,
         FAIL
     }

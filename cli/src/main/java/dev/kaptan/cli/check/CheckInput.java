@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param directory the cluster's data directory
  * @param owner the owner of the data directory
- * @param probeViolations the probes that were not rejected as expected, by check number
+ * @param probeViolations the probe requests that were wrongly accepted, by check number
  */
 public record CheckInput(
         Path directory,

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends the components of a running cluster requests that they should reject.
+ * Probes a running cluster with requests that its components should reject.
  *
  * @param directory the cluster's data directory
  * @param client an admin client
@@ -40,7 +40,7 @@ public record ClusterSecurityProbes(
     private static final int PAGE_SIZE = 500;
     private static final int CONNECT_MILLIS = 500;
 
-    /** Paths that require a role. */
+    /** API paths that must be denied to a user without an RBAC role. */
     private static final List<String> PROTECTED_PATHS =
             List.of(
                     "/api/v1/secrets",
@@ -95,7 +95,7 @@ public record ClusterSecurityProbes(
         return violations;
     }
 
-    /** Returns a valid certificate of this cluster whose user has no permissions on nodes. */
+    /** Returns the scheduler's client certificate, which is valid but has no access to kubelets. */
     private SingleCertificateKeyManager schedulersIdentity() {
         Path clients = directory.resolve("pki/clients");
         return SingleCertificateKeyManager.load(

@@ -40,8 +40,7 @@ final class FileChecks {
     private static final Pattern KEY = Pattern.compile(".+\\.key|encryption\\.yaml");
 
     /**
-     * The minimum remaining validity; cluster startup renews certificates that expire within 30
-     * days.
+     * How long a certificate must still be valid. Startup renews those that expire within 30 days.
      */
     private static final Duration RENEWAL = Duration.ofDays(29);
 
@@ -188,7 +187,8 @@ final class FileChecks {
     }
 
     /**
-     * Returns the matching files and directories; store member directories are not descended into.
+     * Returns the entries that match both {@code name} and {@code wrong}. Recurses only in {@code
+     * pki}.
      */
     private static List<String> matching(Path directory, Pattern name, Predicate<Path> wrong) {
         int depth = directory.endsWith("pki") ? Integer.MAX_VALUE : 1;

@@ -19,15 +19,15 @@ final class OutdatedTlsProbe {
     private static final int MAJOR = 3;
     private static final int TIMEOUT_MILLIS = 5000;
 
-    /**
-     * Cipher suites for ECDSA and RSA certificates, followed by a signaling value that is not a
-     * real suite.
-     */
+    /** Cipher suites for ECDSA and RSA certificates, then TLS_EMPTY_RENEGOTIATION_INFO_SCSV. */
     private static final int[] SUITES = {
         0xc009, 0xc00a, 0xc013, 0xc014, 0x002f, 0x0035, 0x000a, 0x00ff
     };
 
-    /** The groups P-256, P-384 and P-521, and uncompressed points (RFC 8422). */
+    /**
+     * ClientHello extensions: the curves P-256, P-384 and P-521, and the uncompressed point format
+     * (RFC 8422).
+     */
     private static final byte[] EXTENSIONS = {
         0, 10, 0, 8, 0, 6, 0, 23, 0, 24, 0, 25, 0, 11, 0, 2, 1, 0
     };

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks for Pods with access to their node. Namespaces labeled {@code privileged} are exempt. */
+/**
+ * Security checks for Pods, such as for privileged containers and host access. Namespaces with the
+ * Pod Security level {@code privileged} are exempt.
+ */
 final class PodChecks {
 
     private static final String ENFORCE = "pod-security.kubernetes.io/enforce";

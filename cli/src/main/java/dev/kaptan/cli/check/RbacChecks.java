@@ -19,7 +19,10 @@ final class RbacChecks {
     private static final Set<String> BROAD_GROUPS =
             Set.of("system:authenticated", "system:unauthenticated", "system:serviceaccounts");
 
-    /** If all controllers run as this user, it needs the permissions of all of them. */
+    /**
+     * The controller manager's user. Broad permissions for it suggest that the controllers do not
+     * use their own ServiceAccounts.
+     */
     private static final String CONTROLLER_MANAGER_USER = "system:kube-controller-manager";
 
     private RbacChecks() {}
@@ -119,8 +122,8 @@ final class RbacChecks {
     }
 
     /**
-     * Creates a check for bindings that allow any of the requests, except cluster-admin, which has
-     * its own check.
+     * Creates a check that reports the bindings that allow any of the requests. Bindings to
+     * cluster-admin are reported by another check.
      */
     private static SecurityCheck allowing(String number, String title, RequestInfo... requests) {
         return new SecurityCheck(

@@ -24,7 +24,7 @@ public record SecurityReport(List<CheckFinding> findings) {
                 .sorted(Comparator.comparing(SecurityCheck::number, SecurityReport::compare));
     }
 
-    /** Compares each part numerically, so that 1.1.9 comes before 1.1.10. */
+    /** Compares check numbers part by part, so that 1.1.9 comes before 1.1.10. */
     private static int compare(String one, String other) {
         return Arrays.compare(parts(one), parts(other));
     }

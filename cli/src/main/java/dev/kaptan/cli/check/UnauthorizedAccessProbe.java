@@ -30,9 +30,7 @@ final class UnauthorizedAccessProbe implements AutoCloseable {
     private final SSLContext tls;
     private final HttpClient client;
 
-    /**
-     * @param identity the client certificate; null for an anonymous client
-     */
+    /** Creates a probe that presents the given client certificate, or none if null. */
     UnauthorizedAccessProbe(@Nullable SingleCertificateKeyManager identity) {
         tls = TlsContexts.insecure(identity);
         client = HttpClient.newBuilder().sslContext(tls).connectTimeout(TIMEOUT).build();
@@ -52,8 +50,8 @@ final class UnauthorizedAccessProbe implements AutoCloseable {
     }
 
     /**
-     * Returns whether a gRPC server accepts the connection. With TLS 1.3, a client without a
-     * certificate is rejected only after the handshake.
+     * Returns whether a gRPC server accepts the connection. Waits for a response, because TLS 1.3
+     * rejects a missing client certificate only after the handshake.
      */
     boolean canConnectGrpc(InetSocketAddress server) {
         try (var socket =

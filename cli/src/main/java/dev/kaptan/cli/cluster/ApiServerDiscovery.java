@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Discovers all API servers of the cluster for a joined node and saves them in the file {@code
- * api-servers}, because the server used for the join may be gone at the next start.
+ * Discovers the cluster's API servers and saves them in the file {@code api-servers}. A joined node
+ * needs the list because the server that it joined through may be gone at its next start.
  */
 public final class ApiServerDiscovery implements AutoCloseable {
 

@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs a standalone cluster, from locking its data directory to shutdown. There is one per process.
+ * Runs a standalone cluster, from locking its data directory to shutdown. A process runs at most
+ * one.
  */
 public final class ClusterProcess {
 
@@ -99,7 +100,7 @@ public final class ClusterProcess {
         record LoadSnapshot(ControlRequestQueue.Request request, long revision)
                 implements RestartReason {}
 
-        /** Restart with a store and an API server that other control plane nodes can join. */
+        /** Restart so that other control plane nodes can join this one. */
         record EnableJoin(ControlRequestQueue.Request request, ControlPlaneConfig plane)
                 implements RestartReason {}
 
@@ -108,9 +109,9 @@ public final class ClusterProcess {
     }
 
     /**
-     * Executes a request while the services are stopped.
+     * Performs the operation for which the services were stopped.
      *
-     * @return an action that sends the response once they run again
+     * @return an action that responds to the client after the services have restarted
      */
     private Runnable execute(RestartReason restartReason) throws IOException {
         return switch (restartReason) {
@@ -140,7 +141,7 @@ public final class ClusterProcess {
         }
     }
 
-    /** Runs the services until shutdown, or until they must restart with another state. */
+    /** Runs the services. Returns the reason if they must restart, or null on shutdown. */
     private @Nullable RestartReason serve(
             ClusterPki pki,
             ContainerEngineStarter engine,
@@ -179,8 +180,8 @@ public final class ClusterProcess {
     }
 
     /**
-     * Saves the other store members, which this node needs in order to leave the cluster while
-     * stopped.
+     * Saves the URLs of the other store members, so that this node can leave the cluster while it
+     * is stopped.
      */
     private void savePeers(StandaloneCluster cluster) throws IOException {
         var plane = ControlPlaneConfig.read(options.dataDirectory());
@@ -189,7 +190,10 @@ public final class ClusterProcess {
         }
     }
 
-    /** Handles requests until a request or a certificate renewal requires a restart. */
+    /**
+     * Handles control socket requests until one of them, or a certificate renewal, requires a
+     * restart.
+     */
     private RestartReason handleRequests(
             ClusterPki pki, ControlRequestQueue requests, StandaloneCluster cluster)
             throws InterruptedException {
@@ -283,7 +287,7 @@ public final class ClusterProcess {
         }
     }
 
-    /** Completes an interrupted restore before the store is read, then ensures the certificates. */
+    /** Completes any interrupted restore, and creates missing or outdated certificates. */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
         new AtomicDirectoryReplacer(directory.path(), DataDirectoryLayout.STORES).finish();
         var pki = certificates(directory);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public record ClusterReadiness(List<NodeReport> nodes) {
 
-    /** The timeout on an idle host. */
+    /** The startup timeout on a host that is not under load. */
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(90);
 
     private static final String NO_STATUS_REASON =
@@ -83,11 +83,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * Waits until the API server is ready and every node has reported its status. A NotReady status
-     * counts, after a short grace period for an engine that has just started. If the API server is
-     * ready but nodes do not report within 90 s (longer on a loaded host), they are returned as not
-     * ready instead of failing the start, because the cause, such as a webhook that rejects all
-     * writes, can only be removed while the cluster runs.
+     * Waits until the API server is ready and every node has reported its status. NotReady counts
+     * as a report, after a short wait for the Pod network. Nodes that do not report within 90 s
+     * (longer on a loaded host) are returned as not ready. That does not fail the start, because a
+     * cause such as a broken webhook can only be fixed while the cluster runs.
      *
      * @param start the cluster's start time; status stored by an earlier run is ignored
      * @throws StartupException if the API server is not ready within the timeout
@@ -113,8 +112,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * @param timeout the maximum time without progress, which is the API server becoming ready or
-     *     another node reporting
+     * Waits until the API server is ready and every node has reported its status.
+     *
+     * @param timeout restarts when the API server becomes ready and when a node reports
      */
     static ClusterReadiness await(
             KubernetesClient client,
@@ -194,8 +194,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /**
-     * Keeps the nodes that have reported since the start. Heartbeats have a resolution of one
-     * second.
+     * Returns the readiness of the nodes that have reported since {@code start}, compared in whole
+     * seconds.
      */
     public static ClusterReadiness since(Instant start, List<Node> nodes) {
         var second = start.truncatedTo(ChronoUnit.SECONDS);
@@ -207,10 +207,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                         .toList());
     }
 
-    /**
-     * Returns whether Ready is Unknown, which the controllers set and which is not a report by the
-     * node.
-     */
+    /** Returns whether Ready is Unknown, which the node lifecycle controller sets, not the node. */
     private static boolean isStatusUnknown(Node node) {
         return readyCondition(node)
                 .filter(condition -> "Unknown".equals(condition.getStatus()))
@@ -224,7 +221,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                 .orElse(Instant.MIN);
     }
 
-    /** Returns the Ready condition; a manually created Node has none. */
+    /** Returns the Ready condition, which a manually created Node may lack. */
     private static Optional<NodeCondition> readyCondition(Node node) {
         return Stream.ofNullable(node.getStatus())
                 .flatMap(status -> status.getConditions().stream())

@@ -16,7 +16,7 @@ public final class ControlPlaneExpansionCheck {
     private ControlPlaneExpansionCheck() {}
 
     /**
-     * Returns the control plane that has this host as its first node.
+     * Returns the configuration of a multi-node control plane with this host as its first node.
      *
      * @throws IllegalArgumentException with a suggested fix, if other nodes cannot join the cluster
      */

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class ControlRequestQueue implements AutoCloseable {
 
     /**
-     * A request whose client is waiting.
+     * A request whose client is waiting for the response.
      *
      * @param action {@code save} or {@code load} for a snapshot, or {@code open} to let other
      *     control plane nodes join
@@ -46,7 +46,7 @@ final class ControlRequestQueue implements AutoCloseable {
         this.server = server;
     }
 
-    /** Starts to listen. The caller holds the lock of the data directory. */
+    /** Listens on the control socket. The caller must hold the data directory's lock. */
     static ControlRequestQueue listen(DataDirectoryLayout layout) throws IOException {
         var queue = new LinkedBlockingQueue<Request>();
         return new ControlRequestQueue(

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The Service rules and routes that a stopped cluster has left on the host.
+ * Removes the Service rules and routes that a stopped cluster has left on the host.
  *
  * @param serviceNetworks the Service CIDRs that no other cluster uses
  */
@@ -29,8 +29,8 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
     private static final Logger LOG = LoggerFactory.getLogger(LeftoverServiceRulesCleaner.class);
 
     /**
-     * Removes the rules. Idempotent; ignores failures, because a host that cannot remove rules
-     * usually has none.
+     * Removes the rules, if any. Ignores failures, because a host that cannot remove rules usually
+     * could not install them either.
      */
     public void remove(NodeEngine engine) throws InterruptedException {
         try {
@@ -45,7 +45,7 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
         }
     }
 
-    /** Returns the Pod CIDR: that of the joined cluster, if any, otherwise the engine's. */
+    /** Returns the Pod CIDR of the cluster that this host joined, or else the engine's Pod CIDR. */
     private String podRange(NodeEngine engine) {
         var member = JoinedNodeConfig.read(dataDirectory);
         return member == null ? engine.podRange().toString() : member.podRange();

@@ -33,7 +33,7 @@ public record LocalStoreMemberRemover(Path dataDirectory, Duration timeout) {
         if (plane == null) {
             return;
         }
-        // Try the local member too, because the saved list lacks members that joined since the last
+        // Contact the local member too: the saved list lacks members that joined since the last
         // start.
         int port = new ConfigFile(dataDirectory).readAnyFormat().number(ClusterSetting.STATE_PORT);
         var uris = new ArrayList<URI>();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Implements the manifests option: keeps a cluster in sync with a directory of manifests and
- * reports the result in {@code run/manifests}.
+ * Implements {@code --manifests}: keeps a cluster in sync with a directory of manifests and reports
+ * the result in {@code run/manifests}.
  */
 public record ManifestsOptionHandler(Path dataDirectory) {
 
@@ -26,10 +26,10 @@ public record ManifestsOptionHandler(Path dataDirectory) {
     }
 
     /**
-     * Validates the value of {@code --manifests}. A saved value is not checked, because its
-     * directory may be missing.
+     * Validates the {@code --manifests} flag. A directory saved by an earlier start is not
+     * validated and may be missing.
      *
-     * @throws IllegalArgumentException if it is not a directory
+     * @throws IllegalArgumentException if the value is not a directory
      */
     public static void requireDirectory(@Nullable String flag) {
         if (flag != null && !flag.equals(ClusterConfig.NONE) && !Files.isDirectory(Path.of(flag))) {
@@ -40,7 +40,7 @@ public record ManifestsOptionHandler(Path dataDirectory) {
     }
 
     /**
-     * Deletes the last report and creates the reconciler; null if there is no manifest directory.
+     * Deletes the last report and returns a new reconciler, or null if {@code directory} is null.
      */
     public @Nullable ManifestReconciler createReconciler(@Nullable Path directory)
             throws IOException {

@@ -16,7 +16,7 @@ public final class PodNetworkModePublisher {
     private PodNetworkModePublisher() {}
 
     /**
-     * Writes the mode to an annotation that all nodes read, including those that join later.
+     * Writes the mode to an annotation on the Namespace {@code kube-system}, which all nodes read.
      *
      * @param mode the mode; null keeps the current one
      * @return a message for the user if the API request fails; otherwise empty

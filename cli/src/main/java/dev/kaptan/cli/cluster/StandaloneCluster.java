@@ -30,8 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The running services. They start concurrently, and each waits for its own dependencies. They stop
- * in reverse order, from the agents to the store.
+ * The running services of a standalone cluster. They start concurrently, and each waits for its own
+ * dependencies. On shutdown, the node agents stop first and the store last.
  */
 final class StandaloneCluster implements AutoCloseable {
 
@@ -40,10 +40,9 @@ final class StandaloneCluster implements AutoCloseable {
     private StandaloneCluster() {}
 
     /**
-     * Starts all services and returns once they have started; the API server reports readiness
-     * separately.
+     * Starts all services. The API server may not be ready yet when this returns.
      *
-     * @throws StartupException naming the failed service; services that had started are stopped
+     * @throws StartupException if a service fails to start; the others are then stopped
      */
     static StandaloneCluster start(ClusterOptions options, ClusterPki pki) {
         var arguments = new ComponentArguments(options, pki);

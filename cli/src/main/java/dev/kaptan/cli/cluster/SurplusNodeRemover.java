@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes the nodes of a data directory that exceed the requested count. Their agents must run
- * during the drain, and must be stopped before their Node objects are deleted. Their credentials
- * are deleted last, so that the next start resumes an interrupted removal.
+ * Removes the surplus nodes when {@code --nodes} is lowered. Their agents must run during the
+ * drain, and must be stopped before their Node objects are deleted. Their credentials are deleted
+ * last, so that the next start resumes an interrupted removal.
  *
  * @param options the options of the cluster without those nodes
  */

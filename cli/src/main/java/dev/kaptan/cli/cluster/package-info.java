@@ -1,4 +1,4 @@
-/** Runs the five services in one JVM. It configures them through their properties only. */
+/** Runs the control plane and node agents in one JVM, configured only through their properties. */
 @NullMarked
 package dev.kaptan.cli.cluster;
 

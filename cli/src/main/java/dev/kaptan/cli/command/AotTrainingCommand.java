@@ -31,8 +31,8 @@ public final class AotTrainingCommand implements Callable<Integer> {
     private static final int CALLS = 20;
 
     /**
-     * A range reserved for benchmarking (RFC 2544), so that its rules and routes do not conflict
-     * with another cluster's.
+     * The Service CIDR of the training cluster. It is reserved for benchmarking (RFC 2544), so it
+     * does not conflict with other clusters.
      */
     private static final ServiceNetwork SERVICES =
             ServiceNetwork.from(Ipv4Address.parse("198.18.0.0"));

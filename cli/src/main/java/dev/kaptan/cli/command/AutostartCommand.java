@@ -43,7 +43,8 @@ import java.util.regex.Pattern;
 final class AutostartCommand implements Callable<Integer> {
 
     /**
-     * The environment variables to save for the boot service, which does not inherit the user's.
+     * The environment variables to save for the systemd unit, which does not inherit the user's
+     * environment.
      */
     private static final Pattern VARIABLES =
             Pattern.compile(

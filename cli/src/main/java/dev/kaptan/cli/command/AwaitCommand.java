@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Waits until an API server and the requested number of nodes are ready. Used as a startup
- * dependency in a Compose project and as the test of a Helm release.
+ * Waits until an API server and the requested number of nodes are ready. Used as a Docker Compose
+ * startup dependency and as a Helm test.
  */
 @Command(name = "await", hidden = true)
 public final class AwaitCommand implements Callable<Integer> {

@@ -57,10 +57,10 @@ final class ClusterRunner implements AutoCloseable {
     }
 
     /**
-     * Starts the cluster with all its nodes and stops it once the surplus ones are drained. If they
-     * cannot be drained, that cluster keeps running.
+     * Starts the cluster with all its nodes, drains the surplus ones and stops it. If the drain
+     * fails, the cluster keeps running with all nodes.
      *
-     * @return whether they were drained
+     * @return whether the nodes were drained
      */
     private boolean drain(SurplusNodeRemover removal) throws IOException, InterruptedException {
         var drained = new AtomicBoolean();

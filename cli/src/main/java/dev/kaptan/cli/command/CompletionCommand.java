@@ -14,14 +14,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates a shell's completion script from the commands. */
+/** Generates the shell completion script for {@code kaptan}. */
 @Command(
         name = "completion",
         description = "Print the completion script for a shell.",
         footer = {"  source <(kaptan completion bash)", "  kaptan completion fish | source"})
 final class CompletionCommand implements Runnable {
 
-    /** Wraps picocli's function, which knows only fixed candidates, to complete existing names. */
+    /** Bash code that adds cluster and snapshot names to picocli's static completions. */
     private static final String BASH_NAMES =
             """
             _complete_kaptan_names() {

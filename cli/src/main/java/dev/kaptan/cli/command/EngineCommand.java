@@ -24,10 +24,7 @@ public final class EngineCommand {
 
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
-    /**
-     * Returns a notice for the startup output, based on the last check; empty if all packages are
-     * up to date.
-     */
+    /** Returns a startup notice if the last check found newer packages, or else an empty string. */
     static String notice(Path dataDirectory) throws IOException {
         var newer = new EngineUpdater(EngineSelector.directory(dataDirectory)).available();
         return newer.isEmpty()

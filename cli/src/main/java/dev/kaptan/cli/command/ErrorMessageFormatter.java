@@ -11,7 +11,8 @@ public final class ErrorMessageFormatter {
     private ErrorMessageFormatter() {}
 
     /**
-     * Returns the message, adding the reason to file exceptions, which often contain only a path.
+     * Returns the exception's message. Adds the reason to file exceptions, whose message is often
+     * only a path.
      */
     public static String of(Exception failure) {
         var message =

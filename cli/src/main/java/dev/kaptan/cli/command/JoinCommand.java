@@ -52,7 +52,7 @@ import java.util.concurrent.Callable;
         modelTransformer = JoinCommand.Flags.class)
 public final class JoinCommand implements Callable<Integer> {
 
-    /** Adds the settings that apply to every joined host. */
+    /** Adds the flags for the settings that apply to a joined host. */
     static final class Flags implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {
@@ -115,8 +115,8 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Replaces this process with one without the token argument, because other users can read
-     * command lines.
+     * Re-executes this command without {@code --token}, because other users can read a process's
+     * command line.
      */
     private void restartWithoutToken(ClusterHandle cluster) throws IOException {
         var command =
@@ -172,7 +172,10 @@ public final class JoinCommand implements Callable<Integer> {
         return certificateKey;
     }
 
-    /** Saves the files that a control plane node needs; {@link RunClusterCommand} starts it. */
+    /**
+     * Saves the files that a new control plane node needs before {@link RunClusterCommand} starts
+     * it.
+     */
     private static void joinControlPlane(Path directory, ControlPlaneJoinData joinData)
             throws IOException {
         JoinedNodeArguments.reserveServiceNetwork(directory, joinData.serviceRange());

@@ -17,7 +17,10 @@ import picocli.CommandLine.Spec;
 import java.util.List;
 import java.util.Set;
 
-/** The root command. It defines the list of commands and how all of them parse and fail. */
+/**
+ * The root command. It lists the subcommands and configures their argument parsing and error
+ * handling.
+ */
 @Command(
         name = "kaptan",
         description = "Run a Kubernetes-compatible cluster in one JVM.",
@@ -72,7 +75,7 @@ public final class KaptanCommand implements Runnable {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    /** Returns a parser with every command, for help and for generated references. */
+    /** Returns a parser with every command, for the help and the generated documentation. */
     public static CommandLine parser() {
         return parserOf(COMMANDS);
     }
@@ -89,8 +92,7 @@ public final class KaptanCommand implements Runnable {
 
     private static CommandLine parserOf(List<Class<?>> commands) {
         var root = new CommandLine(new KaptanCommand());
-        // Wrap each command in a CommandLine, because only that constructor applies its model
-        // transformer.
+        // Wrap each command in a CommandLine; otherwise picocli ignores its modelTransformer.
         commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
         complete(root);
         return root.setCaseInsensitiveEnumValuesAllowed(true)
@@ -113,7 +115,7 @@ public final class KaptanCommand implements Runnable {
                             .description("Show this help")
                             .build());
         }
-        // Accept --name and --data-dir on every command, because scripts always pass them.
+        // Accept --name and --data-dir on every command, so that scripts can always pass them.
         if (spec.parent() != null
                 && spec.parent().parent() == null
                 && !spec.usageMessage().hidden()

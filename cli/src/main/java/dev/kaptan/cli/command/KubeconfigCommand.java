@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.Callable;
 
-/** Prints a cluster's admin kubeconfig, or adds it to the user's. */
+/** Prints a cluster's admin kubeconfig, or merges it into the user's kubeconfig. */
 @Command(
         name = "kubeconfig",
         description = "Print the admin kubeconfig, or add it to your own.",

@@ -48,7 +48,7 @@ final class LogsCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Follows the log across rotations until the reader of the output exits. */
+    /** Follows the log across rotations, like {@code tail -F}, until standard output is closed. */
     private static void follow(Path log) throws IOException {
         try (var lines =
                 ReversedLinesFileReader.builder()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Copies one store into another; each may be Kaptan's store or etcd. All API gateways must be
+ * Copies one store into another; each may be Kaptan's store or etcd. All API servers must be
  * stopped.
  */
 @Command(

@@ -60,7 +60,8 @@ public final class ResetCommand implements Callable<Integer> {
         var cluster = selector.cluster();
         var dataDirectory = cluster.directory();
         if (!force) {
-            // Leave the store before stopping, while this member can still vote for its removal.
+            // Remove the local store member before stopping it, because the quorum may need its
+            // vote.
             new LocalStoreMemberRemover(dataDirectory, LEAVE_TIMEOUT).leave();
         }
         cluster.bootService().uninstall();
@@ -125,7 +126,10 @@ public final class ResetCommand implements Callable<Integer> {
         }
     }
 
-    /** Removes the Docker network that all clusters share; call only for the last one. */
+    /**
+     * Removes the Docker network that all clusters share. Call only when resetting the last
+     * cluster.
+     */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
         var settings = DockerSettings.of("reset", engine.host(), StoppedNodeCleaner.NETWORK, range);

@@ -192,8 +192,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /**
-     * @param minRevision the highest revision already used, which must not be reused even if a
-     *     backup is restored twice
+     * Restores the backup into the named member directories.
+     *
+     * @param minRevision the highest revision used so far, which the restored store must not reuse
      */
     private RestoredClusterState restore(
             Path parent, List<String> names, String newToken, long minRevision) throws IOException {

@@ -64,8 +64,8 @@ public final class RunClusterCommand implements Callable<Integer> {
     }
 
     /**
-     * Resolves the configuration. A store with more members than the saved setting keeps its member
-     * count.
+     * Resolves the configuration. Unless {@code --state-members} is given, an existing store keeps
+     * its members even if the saved setting is lower.
      */
     private ClusterConfig config() throws IOException {
         var config = ConfigFlags.resolve(spec, dataDirectory, EnumSet.allOf(ClusterSetting.class));
@@ -81,8 +81,8 @@ public final class RunClusterCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the mode to publish, or null. A multi-node control plane ignores the saved mode,
-     * which another node may have changed.
+     * Returns the Pod network mode to publish, or null to keep the current one. In a multi-node
+     * control plane only an explicit flag counts, because the saved mode may be outdated.
      */
     private @Nullable PodNetworkMode podNetwork(ClusterConfig config) {
         var mode = config.get(ClusterSetting.POD_NETWORK);
@@ -113,8 +113,8 @@ public final class RunClusterCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the advertise address, which defaults to the one that the other control plane nodes
-     * know.
+     * Returns the advertise address. In a multi-node control plane, it must be the address that the
+     * other nodes already use.
      */
     private static @Nullable String address(
             @Nullable String advertiseAddress, @Nullable ControlPlaneConfig plane) {
@@ -129,7 +129,9 @@ public final class RunClusterCommand implements Callable<Integer> {
         return plane.address();
     }
 
-    /** Selects the engine, which in a multi-node control plane must use the cluster's Pod CIDR. */
+    /**
+     * Selects the container engine. In a multi-node control plane, it must use the shared Pod CIDR.
+     */
     private NodeEngine engine(@Nullable String engine, @Nullable ControlPlaneConfig plane) {
         if (plane == null) {
             return EngineSelector.of(dataDirectory, engine);

@@ -111,7 +111,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns true if the agent must restart because its certificates were renewed. */
+    /** Runs the node agent. Returns true if it must restart with renewed certificates. */
     private boolean serve(
             Path directory,
             JoinedNodeConfig member,
@@ -175,7 +175,8 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the text that the launcher prints, with the reason if the node is not ready in time.
+     * Waits for the node to become ready, and returns the startup message. On timeout, the message
+     * says why the node is not ready.
      */
     private static String awaitReady(NodeCredentials files, JoinedNodeConfig member, Instant start)
             throws InterruptedException {

@@ -82,7 +82,7 @@ public final class SecretsCommand implements Callable<Integer> {
         }
     }
 
-    /** Creates a re-encryptor with the keys that are currently in the file. */
+    /** Creates a re-encryptor from the current encryption configuration file. */
     private static StorageReencryptor objects(
             EncryptionKeyFile keys, EtcdStore opened, KmsPluginPool plugins) {
         return new StorageReencryptor(
@@ -118,8 +118,8 @@ public final class SecretsCommand implements Callable<Integer> {
     }
 
     /**
-     * Adds a key and re-encrypts after a delay, because API servers may briefly still use the
-     * previous key.
+     * Adds a key and re-encrypts all objects. Waits in between, because API servers may briefly
+     * still write with the previous key.
      */
     private int rotate(EncryptionKeyFile file, EtcdStore opened, KmsPluginPool plugins)
             throws IOException, InterruptedException {

@@ -19,8 +19,8 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
- * Saves and loads named snapshots of a cluster. If the cluster is running, its own process does the
- * work.
+ * Saves and loads named snapshots of a cluster. For a running cluster, it delegates to the
+ * cluster's process.
  */
 @Command(
         name = "snapshot",

@@ -57,7 +57,7 @@ final class StartOptions {
     /**
      * Starts the cluster's JVM and returns the exit code of the command.
      *
-     * @param nextSteps returns the text that follows a start in the background
+     * @param nextSteps returns the hints to print after the cluster has started in the background
      */
     int start(ClusterProcessRole role, Function<SupervisorClient.Ready, String> nextSteps)
             throws IOException, InterruptedException {

@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
         modelTransformer = StartStoreCommand.Flags.class)
 final class StartStoreCommand implements Callable<Integer> {
 
-    /** Adds the settings that apply to the store. */
+    /** Adds the flags for the settings that apply to the store. */
     static final class Flags implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {

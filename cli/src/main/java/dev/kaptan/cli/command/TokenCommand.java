@@ -39,7 +39,7 @@ import java.time.Instant;
         footer = "  kaptan token create")
 public final class TokenCommand {
 
-    /** The wait for the cluster-info signature, long enough for a controller leader failover. */
+    /** How long to wait for cluster-info to be signed. It covers a controller manager failover. */
     private static final Duration SIGNATURE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -113,15 +113,15 @@ public final class TokenCommand {
     }
 
     /**
-     * Returns kubeadm's default TTL, which is shorter for tokens that can download the cluster's
-     * keys.
+     * Returns kubeadm's default TTL. Control plane tokens expire sooner, because they can download
+     * the cluster's keys.
      */
     private static Duration defaultTtl(boolean controlPlane) {
         return Duration.ofHours(controlPlane ? 2 : 24);
     }
 
     /**
-     * Uploads the cluster's keys, encrypted, so that the token can read them.
+     * Uploads the cluster's keys to an encrypted Secret that only the token's holder can read.
      *
      * @return the additional flags for the join command
      */

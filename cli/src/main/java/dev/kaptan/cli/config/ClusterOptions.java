@@ -181,9 +181,8 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns the loopback address on which a node's agent and host ports listen. With several
-     * nodes each has its own, except on systems other than Linux, which have only one loopback
-     * address.
+     * Returns the loopback address of a node's agent and host ports. On Linux, each node has its
+     * own address; other systems have only 127.0.0.1.
      */
     public String nodeAddress(int index) {
         return nodes == 1 || !LINUX ? LOOPBACK : "127.0.0." + (index + 1);
@@ -195,9 +194,9 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns the address at which Pods reach a node: the host side of the Pod bridge, which exists
-     * even offline and is unreachable from other hosts. Loopback would not work, because each Pod
-     * has its own.
+     * Returns the address at which Pods reach a node. On a single Linux host, this is the gateway
+     * of the Pod bridge, which exists even offline and is unreachable from other hosts. Loopback
+     * would not work, because each Pod has its own.
      */
     public String hostAddress(int index) {
         return advertiseAddress != null || !LINUX || engine instanceof NodeEngine.Simulated
@@ -219,16 +218,16 @@ public record ClusterOptions(
     }
 
     /**
-     * Returns a node agent's port. The first agent uses the kubelet port; further agents use ports
-     * above those of the other components.
+     * Returns a node agent's port. The first agent uses the kubelet port; the others use ports
+     * above the scheduler's.
      */
     public int agentPort(int index) {
         return offsetPort(index == 0 ? 10250 : 10259 + index);
     }
 
     /**
-     * Returns upstream's default port plus the offset of the API port from 6443, so that clusters
-     * on one host do not conflict. Used for ports that are not configurable.
+     * Returns a component's upstream default port, shifted as far as the API port is from 6443, so
+     * that clusters on one host do not conflict.
      */
     public int offsetPort(int upstreamPort) {
         return upstreamPort + port - DEFAULT_PORT;

@@ -25,11 +25,15 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     public static final int CONTROLLERS_PORT = 10257;
 
     /**
-     * The store's log segment size; small because up to two segments are held in the shared heap.
+     * The size of the store's log segments. It is small because up to two segments stay in the heap
+     * that all services share.
      */
     private static final String SEGMENT_SIZE = "8MB";
 
-    /** Maps upstream-format configuration files in the data directory to their properties. */
+    /**
+     * Maps the optional configuration files in the data directory to the properties that enable
+     * them.
+     */
     private static final Map<String, String> USER_CONFIG_FILES =
             Map.of(
                     "authentication.yaml",
@@ -44,7 +48,7 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     /**
      * Returns the arguments of a store member.
      *
-     * @param cluster the initial members; empty for a member that is the only one so far
+     * @param cluster the store's initial members; empty for a single member
      * @param joins whether the member was added to an existing store
      */
     public String[] state(StoreMember member, List<StoreMember> cluster, boolean joins) {
@@ -56,6 +60,8 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
+     * Returns the arguments of a store member.
+     *
      * @param initialCluster the value that {@code etcdctl member add} prints; empty for a single
      *     member
      */
@@ -82,8 +88,8 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * Returns the properties that expose the member to other nodes, which need it to join or leave
-     * the store.
+     * Returns the properties that expose the member's client port, which other control plane nodes
+     * use to join or leave the store.
      */
     private static List<String> advertiseMember(StoreMember member, ControlPlaneConfig plane) {
         return List.of(
@@ -160,9 +166,8 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * Returns the store endpoint properties. A single member is accessed in-process, to share
-     * object bytes with the API server; several are accessed over the network, because one may
-     * stop.
+     * Returns the API server's store properties. A single member is accessed in-process, which
+     * avoids copying objects. Several members are accessed over the network, to allow failover.
      */
     private List<String> store() {
         return options.etcd() == null && options.stateMembers() == 1
@@ -250,9 +255,8 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
     }
 
     /**
-     * Leader election is needed only with an external store or a multi-node control plane, where
-     * other schedulers may run. Otherwise it would only cost writes and a wait for the Lease after
-     * a crash.
+     * Returns whether to use leader election. It is needed only with an external store or a
+     * multi-node control plane; otherwise it would just add writes and delay recovery from a crash.
      */
     private boolean leaderElect() {
         return options.etcd() != null || options.controlPlane() != null;

@@ -32,16 +32,16 @@ public final class ConfigFlags implements IModelTransformer {
                 : spec;
     }
 
-    /** Adds the flags of some settings to a command. */
+    /** Adds a flag for each of the given settings to a command. */
     public static CommandSpec addFlags(CommandSpec spec, Set<ClusterSetting> settings) {
         settings.stream().sorted().forEach(setting -> spec.addOption(option(setting).build()));
         return spec;
     }
 
     /**
-     * Makes a command accept the remaining flags without listing them, so that a script can pass
-     * one set of options to every command. The Pod network mode affects other hosts and is left
-     * out.
+     * Adds hidden, ignored flags for the settings that a command does not use, so that a script can
+     * pass the same flags to every command. {@code --pod-network} is excluded, because it affects
+     * other hosts.
      */
     public static void addIgnoredFlags(CommandSpec spec) {
         for (var setting : EnumSet.complementOf(EnumSet.of(ClusterSetting.POD_NETWORK))) {
@@ -82,8 +82,8 @@ public final class ConfigFlags implements IModelTransformer {
     }
 
     /**
-     * Claims the directory and returns its options with the command's flags applied. The caller
-     * saves them once they are known to work.
+     * Initializes the data directory if needed, and returns its saved options with the command's
+     * flags applied. The caller saves the result once it is known to work.
      *
      * @param used the settings that the command uses; other flags are ignored
      */

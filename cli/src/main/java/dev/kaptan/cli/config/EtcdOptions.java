@@ -14,10 +14,7 @@ public final class EtcdOptions {
 
     private EtcdOptions() {}
 
-    /**
-     * Returns the etcd endpoints, or null without {@code --etcd-servers}, when the cluster runs the
-     * built-in store.
-     */
+    /** Returns the external etcd's endpoints, or null if {@code --etcd-servers} is not set. */
     public static @Nullable StoreEndpoints endpoints(ClusterConfig config) {
         var servers = config.get(ClusterSetting.ETCD_SERVERS);
         var ca = config.path(ClusterSetting.ETCD_CAFILE);

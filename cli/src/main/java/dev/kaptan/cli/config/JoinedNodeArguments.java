@@ -92,7 +92,8 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
     }
 
     /**
-     * Returns the service proxy properties. A joined node may not read the Secrets of Ingresses.
+     * Returns the service proxy properties. A joined node is not allowed to read the TLS Secrets of
+     * Ingresses.
      */
     private static List<String> network(
             Path directory, ServiceNetwork services, NodeCredentials files) {

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The ports a standalone cluster listens on, checked before anything starts. */
+/** Checks that the ports of a standalone cluster are free before any service starts. */
 public final class ListenPortChecker {
 
-    /** The start of the range for random ports, which lies below the ephemeral ports. */
+    /** The lowest port for random selection. The range ends below the kernel's ephemeral ports. */
     private static final int FIRST_SPARE = 12_000;
 
     private static final int LAST_SPARE = 28_000;
@@ -68,7 +68,8 @@ public final class ListenPortChecker {
     }
 
     /**
-     * Returns the options with random ports, chosen so that every port of the cluster is free.
+     * Returns the options with a random API port and store port, such that all derived ports are
+     * free.
      *
      * @throws StartupException if 100 attempts fail
      */

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Initializes the data directory of a named cluster, one of several with the same parent directory.
+ * Initializes the data directory of a cluster selected with {@code --name}. All named clusters
+ * share one parent directory.
  */
 record NamedClusterInitializer(Path dataDirectory) {
 
@@ -28,7 +29,8 @@ record NamedClusterInitializer(Path dataDirectory) {
     private static final int MAX_OFFSET = 3000;
 
     /**
-     * Saves the name. A new cluster is also assigned free ports that no other cluster has reserved.
+     * Saves the cluster's name. A new cluster is also assigned free ports that no other cluster has
+     * reserved.
      *
      * @param flags the command's flags; ports specified there are used unchanged
      * @throws StartupException if no ports are free

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  * Allocates a cluster's Service CIDR. An existing cluster keeps its range; a new cluster gets one
  * that is unused on the host. The range is saved in the {@link ClusterMetadata}.
  *
- * @param claims the ranges reserved on this host; a non-root user's clusters see only each other's,
- *     plus the routes of clusters that have run since boot
+ * @param claims the ranges reserved on this host; a non-root user sees only their own reservations
+ *     and the host's routes
  */
 public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
@@ -75,8 +75,8 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     /**
-     * Returns the saved range, the default for a cluster that predates allocation, or null for a
-     * new cluster.
+     * Returns the saved Service CIDR, or null for a new cluster. Clusters from builds that did not
+     * save it use the default.
      */
     private @Nullable ServiceNetwork existing() {
         var written = saved();
@@ -123,9 +123,9 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
     }
 
     /**
-     * Releases the network for other clusters.
+     * Releases this cluster's Service CIDR, so that other clusters can use it.
      *
-     * @return its ranges; empty if another cluster also uses them, or none were reserved
+     * @return the released ranges; empty if none were reserved or another cluster still uses them
      */
     public List<String> release() throws IOException {
         var network = saved();
@@ -134,7 +134,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
                 : List.of();
     }
 
-    /** Returns whether no cluster on this host has a network reserved. */
+    /** Returns whether no cluster on this host has a Service CIDR reserved. */
     public boolean isLast() {
         return claims.isEmpty();
     }

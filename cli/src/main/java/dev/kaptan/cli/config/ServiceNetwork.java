@@ -19,7 +19,7 @@ import java.util.List;
  */
 public record ServiceNetwork(Ipv4Cidr services) {
 
-    /** Upstream's customary range. */
+    /** The default, which starts at 10.96.0.0 like kubeadm's Service CIDR. */
     public static final ServiceNetwork DEFAULT =
             new ServiceNetwork(Ipv4Cidr.parseSubnet("10.96.0.0/16"));
 
@@ -35,8 +35,8 @@ public record ServiceNetwork(Ipv4Cidr services) {
     }
 
     /**
-     * Returns the network of a stored {@code kubernetes} Service, or null if the value is not such
-     * a Service.
+     * Derives the ranges from the stored JSON of the {@code kubernetes} Service. Returns null if
+     * the value is absent or cannot be parsed.
      */
     public static @Nullable ServiceNetwork of(byte @Nullable [] kubernetes) {
         if (kubernetes == null || kubernetes.length == 0 || kubernetes[0] != '{') {

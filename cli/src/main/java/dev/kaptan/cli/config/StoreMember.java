@@ -8,9 +8,8 @@ import java.util.stream.IntStream;
 /**
  * A store member of a standalone cluster.
  *
- * @param name the member name; the first member keeps the name of a single-member store, from which
- *     the store may have grown
- * @param directory relative to the data directory
+ * @param name the member name; the first member keeps its name when more are added
+ * @param directory the member's directory, relative to the data directory
  * @param peerHost the host that other members connect to
  * @param port the client port
  * @param peerPort the peer port

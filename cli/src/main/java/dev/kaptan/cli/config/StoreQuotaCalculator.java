@@ -6,7 +6,10 @@ package dev.kaptan.cli.config;
  */
 final class StoreQuotaCalculator {
 
-    /** The heap that all services need apart from objects, when idle and for in-flight requests. */
+    /**
+     * The heap reserved for the services themselves and their in-flight requests, excluding stored
+     * objects.
+     */
     private static final long SERVICES_HEAP_BYTES = 240L << 20;
 
     /** The smallest quota that the store accepts. */

@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The store's member count, and the API port from which the members' ports were derived. Members
- * connect to each other on those ports.
+ * Records the store's member count and the API port from which the members' peer ports were
+ * derived.
  */
 public record StoreTopology(Path dataDirectory) {
 
-    /** Returns the member count: 0 if there is no store yet, and 1 if none was recorded. */
+    /**
+     * Returns the member count: 0 if there is no store yet, and 1 for a store without a recorded
+     * count.
+     */
     public int recorded() {
         var members = ClusterMetadata.read(dataDirectory).storeMembers();
         if (members != null) {
@@ -35,7 +38,7 @@ public record StoreTopology(Path dataDirectory) {
         return Objects.requireNonNullElse(ClusterMetadata.read(dataDirectory).storeBasePort(), 0);
     }
 
-    /** Returns the member count, or the default count if there is no store yet. */
+    /** Returns the member count, or 1 if there is no store yet. */
     public int members() {
         return Math.max(1, recorded());
     }
@@ -49,7 +52,7 @@ public record StoreTopology(Path dataDirectory) {
         ClusterMetadata.update(dataDirectory, metadata -> metadata.withStore(members, port));
     }
 
-    /** Records only the count, for members that are not tied to specific ports yet. */
+    /** Records the member count without a port, so that the next start may use any port. */
     public void record(int members) {
         ClusterMetadata.update(dataDirectory, metadata -> metadata.withStore(members, null));
     }

@@ -6,11 +6,14 @@ package dev.kaptan.cli.config;
  */
 final class WorkstationEvictionThresholds {
 
-    /** Evicts Pods when 1 GiB of disk is left, rather than 10%. */
+    /** Hard eviction thresholds that evict Pods when 1 GiB of disk is left, rather than 10%. */
     static final String EVICTION_HARD =
             "memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi";
 
-    /** Deletes unused images only when Pods would otherwise be evicted. */
+    /**
+     * Disables threshold-based image garbage collection; unused images are deleted only under disk
+     * pressure.
+     */
     static final int IMAGE_GC_HIGH_THRESHOLD_PERCENT = 100;
 
     private WorkstationEvictionThresholds() {}

@@ -40,8 +40,8 @@ public final class ControlServer implements AutoCloseable {
     }
 
     /**
-     * Starts to listen, replacing a stale socket file. The caller must hold the lock that makes it
-     * the socket's only server.
+     * Starts listening, replacing any stale socket file. The caller must hold a lock that excludes
+     * other servers for this socket.
      */
     public static ControlServer start(ControlSocket socket, Handler handler) throws IOException {
         Files.createDirectories(socket.path().toAbsolutePath().getParent());

@@ -67,8 +67,8 @@ public record ControlSocket(Path path) {
     }
 
     /**
-     * Runs the action with the socket's address, using a temporary symbolic link if the path is too
-     * long.
+     * Runs the action with the socket's address. A path that is too long for a socket is shortened
+     * with a temporary symbolic link.
      */
     void withAddress(AddressAction action) throws IOException {
         var absolute = path.toAbsolutePath();

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record ClusterConfig(Map<ClusterSetting, String> values) {
 
-    /** As a flag's value, resets the setting to its default. */
+    /** The flag value that resets a setting to its default. */
     public static final String NONE = "none";
 
     public static final ClusterConfig DEFAULTS = new ClusterConfig(Map.of());
@@ -31,8 +31,8 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     }
 
     /**
-     * Returns this configuration with the flags applied. The etcd TLS files belong to the etcd
-     * URLs, so changing the URLs clears the saved files.
+     * Returns this configuration with the flags applied. Changing the etcd URLs also clears the
+     * saved etcd TLS file paths.
      *
      * @throws IllegalArgumentException if a value is malformed
      */

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
- * What Kaptan has chosen or allocated for a cluster, saved in {@code metadata.yaml}. It is separate
- * from the {@link ClusterConfig}, which users edit and copy, because the cluster's data depends on
- * it.
+ * The values that Kaptan has chosen or allocated for a cluster, saved in {@code metadata.yaml}. The
+ * cluster's data depends on them, so they are kept apart from the user-editable {@link
+ * ClusterConfig}.
  *
  * @param name the value of {@code --name}
  * @param engine {@link #SIMULATED}, {@link #EMBEDDED} or the address of the Docker engine last used
@@ -47,8 +47,8 @@ public record ClusterMetadata(
     public static ClusterMetadata read(Path dataDirectory) {
         var file = dataDirectory.resolve(NAME);
         try {
-            // Read the legacy files first, because a concurrent migration deletes them after
-            // writing this file.
+            // Read the legacy files first: a concurrent migration writes metadata.yaml and then
+            // deletes them.
             var earlier =
                     DataDirectoryMarker.isCurrent(dataDirectory)
                             ? EMPTY
@@ -60,7 +60,7 @@ public record ClusterMetadata(
     }
 
     /**
-     * Applies a change and replaces the file atomically, if that changes anything.
+     * Applies a change to the metadata, and replaces the file atomically if the result differs.
      *
      * @throws StartupException if the file cannot be read or written
      */

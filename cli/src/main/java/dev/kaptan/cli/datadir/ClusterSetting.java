@@ -59,7 +59,7 @@ public enum ClusterSetting {
         };
     }
 
-    /** Returns the values that shells offer; empty if there is no fixed set. */
+    /** Returns the values for shell completion; empty if there is no fixed set. */
     public List<String> suggestions() {
         return switch (this) {
             case ENGINE -> List.of("docker", "embedded", "simulated");
@@ -80,7 +80,7 @@ public enum ClusterSetting {
     }
 
     /**
-     * Validates a value and makes it independent of the working directory.
+     * Validates a value and makes a relative path absolute.
      *
      * @param base the directory against which a relative path is resolved
      * @throws IllegalArgumentException if the value is malformed

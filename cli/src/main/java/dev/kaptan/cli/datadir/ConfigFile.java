@@ -41,9 +41,7 @@ public record ConfigFile(Path dataDirectory) {
         }
     }
 
-    /**
-     * Like {@link #read}, but also reads the directory of an earlier build without modifying it.
-     */
+    /** Like {@link #read}, but also supports the legacy directory format, without migrating it. */
     public ClusterConfig readAnyFormat() throws IOException {
         return DataDirectoryMarker.isMarked(dataDirectory)
                 ? read()

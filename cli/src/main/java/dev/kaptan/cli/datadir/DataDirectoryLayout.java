@@ -55,7 +55,7 @@ public record DataDirectoryLayout(Path directory) {
     private static final List<String> DIRECTORIES =
             List.of("engine", "nodes", "snapshots", "logs", "run", "pki");
 
-    /** Returns the saved options. */
+    /** Returns the path of the saved options, {@code config.yaml}. */
     public Path config() {
         return directory.resolve(ConfigFile.NAME);
     }
@@ -75,7 +75,7 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("pki/ca.crt");
     }
 
-    /** Returns the keys for encryption at rest. */
+    /** Returns the path of the EncryptionConfiguration file. */
     public Path encryptionConfig() {
         return directory.resolve("pki/encryption.yaml");
     }
@@ -110,22 +110,22 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("lock");
     }
 
-    /** Returns the file that exists on a host that joined as a node. */
+    /** Returns the file that marks this host as a joined worker node. */
     public Path membership() {
         return directory.resolve("joined");
     }
 
-    /** Returns the file that exists on each of several control plane nodes. */
+    /** Returns the file that marks this host as part of a multi-node control plane. */
     public Path controlPlane() {
         return directory.resolve("control-plane");
     }
 
-    /** Returns a joined host's list of API servers. */
+    /** Returns the file in which a joined host saves the cluster's API servers. */
     public Path apiServers() {
         return directory.resolve("api-servers");
     }
 
-    /** Returns the environment of the boot service. */
+    /** Returns the environment file of the systemd unit that starts the cluster at boot. */
     public Path bootEnvironment() {
         return directory.resolve("autostart");
     }
@@ -135,7 +135,7 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("logs");
     }
 
-    /** Returns the log of the services. */
+    /** Returns the log file that all services share. */
     public Path log() {
         return directory.resolve("logs/kaptan.log");
     }
@@ -145,7 +145,7 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("logs/audit.log");
     }
 
-    /** Returns the standard output and error of the cluster's JVM. */
+    /** Returns the file that receives the standard output and error of the cluster's JVM. */
     public Path output() {
         return directory.resolve("logs/stdout.log");
     }
@@ -185,12 +185,12 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("run/paused");
     }
 
-    /** Returns the store's endpoints and credentials. */
+    /** Returns the file that records the store's endpoints and TLS file paths. */
     public Path storeEndpoints() {
         return directory.resolve("run/store");
     }
 
-    /** Returns the result of the last sync of the manifest directory. */
+    /** Returns the file with the result of the last sync of the manifest directory. */
     public Path manifestsReport() {
         return directory.resolve("run/manifests");
     }
@@ -204,12 +204,15 @@ public record DataDirectoryLayout(Path directory) {
         return uids;
     }
 
-    /** Whether a file lies directly in the data directory of any cluster. */
+    /** Returns whether the file's parent directory is a Kaptan data directory. */
     public static boolean isClusterFile(Path file) {
         return Files.exists(file.resolveSibling(DataDirectoryMarker.MARKER));
     }
 
-    /** Returns how many numbered nodes have credentials here, counting from {@code node-1}. */
+    /**
+     * Returns the number of nodes with a kubeconfig in this directory, counting up from {@code
+     * node-1}.
+     */
     public int nodes() {
         int count = 0;
         while (Files.exists(directory.resolve(kubeconfigOf("node-" + (count + 1))))) {
@@ -220,7 +223,7 @@ public record DataDirectoryLayout(Path directory) {
 
     /** Deletes the credentials of a node that was removed. */
     public void deleteCredentials(String node) throws IOException {
-        // Delete the kubeconfig first, because reset finds it through its certificate.
+        // Delete the kubeconfig before its certificate, which kaptan reset needs to find it.
         Files.deleteIfExists(directory.resolve(kubeconfigOf(node)));
         for (var stem : List.of("pki/kubelet-" + node, "pki/clients/" + kubeconfigOf(node))) {
             Files.deleteIfExists(directory.resolve(stem + ".crt"));
@@ -251,8 +254,8 @@ public record DataDirectoryLayout(Path directory) {
     }
 
     /**
-     * Deletes Kaptan's entries by their exact names. The marker is kept as long as user files
-     * remain, so that the next cluster can use them.
+     * Deletes the files and directories that Kaptan created. If user files remain, the directory
+     * stays marked as a data directory, so that a new cluster can use it.
      *
      * @return the names of the entries that were kept
      */

@@ -8,14 +8,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * The marker file that identifies a data directory and records its layout version. No command
- * writes to or deletes from a directory without it (docs/adr/0046).
+ * The marker file that identifies a data directory and records its format version. Commands never
+ * modify a directory that lacks it (docs/adr/0046).
  */
 public final class DataDirectoryMarker {
 
     static final String MARKER = "kaptan-format";
 
-    /** The first format with a marker. It kept the {@link ClusterMetadata} in several files. */
+    /**
+     * The first directory format with a marker file. It spread the {@link ClusterMetadata} over
+     * several files.
+     */
     static final String FIRST_VERSION = "1";
 
     private static final String VERSION = "2";
@@ -23,11 +26,11 @@ public final class DataDirectoryMarker {
     private DataDirectoryMarker() {}
 
     /**
-     * Ensures that the directory is a Kaptan data directory and private to its owner. Creates a
-     * missing one, marks an empty one and migrates one from an earlier build.
+     * Ensures that the directory is a Kaptan data directory and private to its owner. A missing or
+     * empty directory is initialized, and one in a legacy format is migrated.
      *
-     * @throws IllegalArgumentException if it contains other files or has a newer format, in which
-     *     case it is not modified
+     * @throws IllegalArgumentException if it contains unrelated files or has a newer format; it is
+     *     then not modified
      * @throws IOException if it is not writable
      */
     public static void claim(Path directory) throws IOException {
@@ -64,20 +67,23 @@ public final class DataDirectoryMarker {
         return true;
     }
 
-    /** Like {@link #requireSupported}, and returns whether the directory has the marker. */
+    /**
+     * Returns whether the directory has the marker file, after checking that its format is
+     * supported.
+     */
     static boolean isMarked(Path directory) throws IOException {
         requireSupported(directory);
         return Files.exists(directory.resolve(MARKER));
     }
 
     /**
-     * Checks the format of a marked directory, and changes nothing.
+     * Checks that this build supports the directory's format.
      *
-     * @throws IllegalArgumentException if this build does not support it
+     * @throws IllegalArgumentException if it does not
      */
     public static void requireSupported(Path directory) throws IOException {
         var version = version(directory);
-        // Accept an empty marker, which a crash while writing it can leave.
+        // Accept an empty version, which means that writing the marker file was interrupted.
         if (!List.of("", FIRST_VERSION, VERSION).contains(version)) {
             throw new IllegalArgumentException(
                     ("the data directory %s has format %s, and this build supports format %s: use"

@@ -22,9 +22,9 @@ final class FlatYaml {
     private FlatYaml() {}
 
     /**
-     * Returns the entries; a key without a value maps to null.
+     * Parses a flat YAML map; a key without a value maps to null.
      *
-     * @throws IllegalArgumentException with a one-line message, if the text is anything else
+     * @throws IllegalArgumentException with a one-line message, if the text is not such a map
      */
     static Map<String, @Nullable String> parse(String text) {
         var values = new LinkedHashMap<String, @Nullable String>();

@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
  */
 record LegacyDataDirectory(Path directory) {
 
-    /**
-     * Together with {@code lock}, any of these shows that a cluster was started, joined or
-     * restored.
-     */
+    /** A directory with a {@code lock} file and any of these files is a legacy data directory. */
     private static final List<String> SIGNATURES =
             List.of("service-cidr", "state-members", "joined", "pki/clients/kubeconfig.crt");
 
-    /** Entries left behind by a build or by a start that failed early. */
+    /**
+     * The entries that a legacy data directory may contain if its cluster never started
+     * successfully.
+     */
     private static final Set<String> LEFTOVERS =
             Set.of(
                     "engine",
@@ -51,8 +51,8 @@ record LegacyDataDirectory(Path directory) {
                     "kaptan\\.pid|progress|paused|(ready|store|manifests)(\\.new)?");
 
     /**
-     * A subdirectory with one of these names belongs to Kaptan if it is empty or has one of the
-     * given entries.
+     * Maps subdirectory names to entries that prove that Kaptan created the subdirectory. An empty
+     * subdirectory needs no proof.
      */
     private static final Map<String, List<String>> EVIDENCE =
             Map.of(
@@ -74,7 +74,7 @@ record LegacyDataDirectory(Path directory) {
     }
 
     /**
-     * Saves the options inferred from the directory's files, and marks it.
+     * Saves the options inferred from the legacy files, and writes the marker file.
      *
      * @throws IllegalArgumentException if a later reset would delete a user's file
      */
@@ -172,8 +172,8 @@ record LegacyDataDirectory(Path directory) {
         find(flags, ClusterSetting.PORT, "kubeconfig", "server: https://127\\.0\\.0\\.1:(\\d+)");
         find(flags, ClusterSetting.STATE_MEMBERS, "state-members", "^(\\d)");
         find(flags, ClusterSetting.MANIFESTS, "manifests", "^(/.*)");
-        // Detect the built-in store. The path may have moved, and kubeadm uses the same file name
-        // but has no state/.
+        // Detect the built-in store by its client certificate's file name, as the directory may
+        // have moved. Also require state/, because a kubeadm etcd uses the same file name.
         if (text("run/store").contains("/pki/apiserver-etcd-client.crt") && has("state/lock")) {
             find(flags, ClusterSetting.STATE_PORT, "run/store", "^endpoints=https://[^:]+:(\\d+)");
         } else {

@@ -111,8 +111,8 @@ public record DoctorChecks(
     }
 
     /**
-     * Warns if NO_PROXY lacks loopback. Go clients, such as kubectl and Helm, bypass the proxy
-     * anyway.
+     * Warns if a proxy is set and NO_PROXY lacks 127.0.0.1. Only Go clients, such as kubectl, skip
+     * the proxy for loopback on their own.
      */
     private void checkProxy() {
         if (variable("HTTPS_PROXY").isEmpty()) {

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 
 /**
  * Cordons nodes and evicts their Pods, respecting PodDisruptionBudgets. DaemonSet Pods and static
- * Pods are left, as with {@code kubectl drain --ignore-daemonsets --delete-emptydir-data}.
+ * Pods are skipped, as with {@code kubectl drain --ignore-daemonsets --delete-emptydir-data}.
  *
- * @param timeout how long a drain may go without removing a Pod, plus the longest termination grace
- *     period of the remaining Pods
+ * @param timeout how long to wait for the next Pod to be removed, in addition to the Pods'
+ *     termination grace period
  * @param progress receives messages for the user
  */
 public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<String> progress) {
@@ -33,9 +33,9 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
     private static final String MIRROR_POD = "kubernetes.io/config.mirror";
 
     /**
-     * Drains all of the nodes, or restores their previous schedulability.
+     * Drains the nodes. On failure, uncordons those that it cordoned.
      *
-     * @return why they cannot be drained; empty on success
+     * @return why the drain failed; empty on success
      */
     public Optional<String> drain(List<String> nodes) throws InterruptedException {
         var cordoned = new ArrayList<String>();
@@ -63,7 +63,7 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
         }
     }
 
-    /** Returns whether the node exists and was changed. */
+    /** Cordons or uncordons a Node. Returns false if it is missing or already in that state. */
     private boolean setUnschedulable(String name, boolean unschedulable) {
         var resource = client.nodes().withName(name);
         var node = resource.get();
@@ -77,7 +77,7 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
         return true;
     }
 
-    /** Returns a message about any data or Pod that would be lost with the nodes. */
+    /** Returns a message if removing the nodes would lose a Pod or a volume's data. */
     private Optional<String> findBlocker(List<String> nodes) {
         var volumes =
                 client.persistentVolumes().list().getItems().stream()
@@ -154,7 +154,6 @@ public record NodeDrainer(KubernetesClient client, Duration timeout, Consumer<St
                         "a PodDisruptionBudget does not allow the eviction of Pod " + name(pod));
     }
 
-    /** Returns the Pods that must be evicted. */
     private List<Pod> podsToEvict(List<String> nodes) {
         return nodes.stream()
                 .flatMap(node ->

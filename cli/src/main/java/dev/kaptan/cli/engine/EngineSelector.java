@@ -23,16 +23,16 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Selects the container engine of a cluster, in this order: the engine that has its Pods, the
- * requested one, the one last used, a running Docker engine, and the embedded engine where
- * permissions allow it.
+ * Selects the container engine of a cluster. In order of preference: the engine that already runs
+ * its Pods, the requested engine, the engine last used, a running Docker engine, and the embedded
+ * engine.
  *
  * @param requested {@code docker}, {@code embedded}, {@code simulated} or the address of a Docker
  *     engine; null if none was requested
  * @param dockerHost the value of {@code DOCKER_HOST}; null if unset
  * @param dockerSocket the socket of the host's Docker engine
- * @param root whether this process may run containers itself
- * @param podRange returns the cluster's Pod CIDR for the directory of an embedded engine
+ * @param root whether this process has the privileges to run the embedded engine
+ * @param podRange returns the cluster's Pod CIDR, given the embedded engine's directory
  */
 public record EngineSelector(
         Path dataDirectory,
@@ -50,8 +50,8 @@ public record EngineSelector(
     }
 
     /**
-     * Selects the engine of a cluster that is being removed. Allocates no Pod CIDR, because none
-     * may be free.
+     * Selects the engine of a cluster that is being removed. Does not allocate a Pod CIDR, which
+     * could fail.
      */
     public static NodeEngine forRemoval(Path dataDirectory, @Nullable String requested) {
         return of(
@@ -110,8 +110,8 @@ public record EngineSelector(
     }
 
     /**
-     * Returns whether the nodes are simulated, and saves a changed choice. Fails if the cluster
-     * already has Pods on another engine.
+     * Returns whether the nodes are simulated, and records any change in the cluster metadata.
+     * Fails if the cluster already has Pods on another engine.
      */
     private boolean isSimulated(boolean embeddedSetUp) {
         boolean before = ClusterMetadata.read(dataDirectory).isSimulated();
@@ -128,7 +128,9 @@ public record EngineSelector(
         return request;
     }
 
-    /** Returns whether the embedded engine was requested last, even if it has not started yet. */
+    /**
+     * Returns whether the cluster metadata names the embedded engine, which may never have started.
+     */
     private boolean wasEmbeddedRequested() {
         return EMBEDDED.equals(ClusterMetadata.read(dataDirectory).engine());
     }
@@ -175,8 +177,8 @@ public record EngineSelector(
     }
 
     /**
-     * Returns the Docker engine that has the Pods; if there are none, DOCKER_HOST may select
-     * another.
+     * Returns the Docker engine last used. DOCKER_HOST overrides it only if the cluster has no
+     * Pods.
      */
     private NodeEngine docker() {
         var last = lastDocker();
@@ -199,13 +201,14 @@ public record EngineSelector(
         return new DataDirectoryLayout(dataDirectory.toAbsolutePath().normalize()).engine();
     }
 
-    /** Returns the directory of the downloaded network tools that the host lacks. */
+    /** Returns the directory into which missing network tools are downloaded. */
     public static Path tools(Path dataDirectory) {
         return NetworkToolsFetcher.directory(directory(dataDirectory));
     }
 
     /**
-     * Returns whether any node has Pod files. If so, switching engines could run the Pods twice.
+     * Returns whether any node has a Pod directory, in which case switching engines could run a Pod
+     * twice.
      */
     private boolean hasPods() {
         try (var files = Files.walk(dataDirectory, 4)) {

@@ -11,7 +11,7 @@ public sealed interface NodeEngine {
     Ipv4Cidr podRange();
 
     /**
-     * A Docker engine on the host; clusters on it share a network.
+     * A Docker engine. All clusters that use it share one Docker network.
      *
      * @param host for example {@code unix:///var/run/docker.sock}
      */
@@ -40,7 +40,7 @@ public sealed interface NodeEngine {
         }
     }
 
-    /** No engine: containers are only reported as running. */
+    /** A simulated engine, which reports containers as running without starting them. */
     record Simulated() implements NodeEngine {
 
         @Override
@@ -49,6 +49,6 @@ public sealed interface NodeEngine {
         }
     }
 
-    /** The engine that Kaptan installs and runs in a directory. */
+    /** The embedded containerd, which Kaptan installs in a directory and runs itself. */
     record Embedded(Path directory, Ipv4Cidr podRange) implements NodeEngine {}
 }

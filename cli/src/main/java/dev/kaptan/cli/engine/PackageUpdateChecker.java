@@ -32,8 +32,8 @@ public final class PackageUpdateChecker implements AutoCloseable {
     }
 
     /**
-     * Starts the checker. Blocks for the first download of the tools, so that Services work for the
-     * first Pods.
+     * Starts the checker. Blocks until missing network tools are downloaded, because Services do
+     * not work without them.
      */
     public static PackageUpdateChecker start(Path dataDirectory, NodeEngine engine)
             throws IOException, InterruptedException {

@@ -45,8 +45,8 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
     }
 
     /**
-     * Deletes the node's directory after unmounting everything below it, because mounts may expose
-     * host files.
+     * Deletes the node's directory. Unmounts everything below it first, so that mounted host files
+     * are not deleted.
      */
     public void deleteFiles() throws IOException {
         HostMounts.unmountBelow(directory());

@@ -27,12 +27,15 @@ public record AotCache(Installation installation) {
         return installation.cacheDirectory().resolve("kaptan.aot");
     }
 
-    /** Marks a failed attempt, so that a slow host does not repeat it at every start. */
+    /**
+     * Returns the file that records a failure to create the cache, so that later starts do not
+     * retry.
+     */
     private Path failureMarker() {
         return installation.cacheDirectory().resolve("no-aot");
     }
 
-    /** Returns the JVM options that use the cache; none if there is no current one. */
+    /** Returns the JVM options that load the cache; empty if it is missing or outdated. */
     public List<String> jvmOptions() throws IOException {
         return isCurrent(file())
                 ? List.of("-XX:AOTCache=" + file(), "-Xlog:aot=off", "-Xlog:cds=off")
@@ -50,8 +53,8 @@ public record AotCache(Installation installation) {
     }
 
     /**
-     * Returns whether the file is newer than the JVM, the jars and their directory, since unpacked
-     * jars keep their old times.
+     * Returns whether the file is newer than the JVM and the jars. Also checks the jar directory,
+     * because unpacking an archive preserves the jars' timestamps.
      */
     private boolean isCurrent(Path file) throws IOException {
         long written = file.toFile().lastModified();
@@ -119,8 +122,9 @@ public record AotCache(Installation installation) {
     }
 
     /**
-     * Returns the JVM options for training. Stopping at tier 2 halves the compilation at startup,
-     * and hot code still reaches C2 later. AES-GCM is excluded because it needs C2 immediately.
+     * Returns the JVM options for the training run. Stopping at tier 2 halves the compilation work
+     * at startup, and hot code still reaches C2 later. AES-GCM is excluded because it is too slow
+     * without C2.
      */
     private static List<String> trainingOptions(Path output) {
         return List.of(

@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A Kaptan installation, either a release archive or a built checkout, as described by its start
- * script's system properties.
+ * A Kaptan installation: a release archive or a built checkout. The start script describes it
+ * through system properties.
  *
  * @param home holds {@code bin} and {@code lib}; it may be read-only
  * @param checkout the source tree, or null for an archive
@@ -41,7 +41,7 @@ public record Installation(Path home, @Nullable Path checkout) {
         return checkout == null ? home.resolve("bin/kaptan") : checkout.resolve("kaptan");
     }
 
-    /** Returns the command as users type it. */
+    /** Returns how users invoke the CLI: {@code kaptan}, or {@code ./kaptan} in a checkout. */
     public String command() {
         return checkout == null ? "kaptan" : "./kaptan";
     }
@@ -74,7 +74,10 @@ public record Installation(Path home, @Nullable Path checkout) {
         return name.matches("[a-z0-9][a-z0-9-]{0,31}");
     }
 
-    /** Returns the name of the cluster in a data directory, or null if it has none. */
+    /**
+     * Returns the name of the cluster that uses a data directory, or null if it is not a named
+     * cluster.
+     */
     public @Nullable String nameOf(Path dataDirectory) {
         var file = String.valueOf(dataDirectory.getFileName());
         var name = file.equals(".kaptan") ? DEFAULT_CLUSTER : file.replace(CHECKOUT_PREFIX, "");
@@ -89,7 +92,7 @@ public record Installation(Path home, @Nullable Path checkout) {
                 .toList();
     }
 
-    /** Returns a writable directory for files that belong to this build. It may not exist yet. */
+    /** Returns a writable cache directory for this installation. It may not exist yet. */
     Path cacheDirectory() {
         return checkout != null && Files.isWritable(home)
                 ? home

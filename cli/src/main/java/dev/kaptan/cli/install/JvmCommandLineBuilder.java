@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Builds the command lines of a cluster's JVM and of its supervisor. */
 public record JvmCommandLineBuilder(Installation installation) {
 
-    /** The class that runs every command. */
+    /** The main class of the CLI and of the cluster's JVM. */
     public static final String MAIN_CLASS = "dev.kaptan.cli.Main";
 
     /** The main class of the supervisor process. */
@@ -27,7 +27,8 @@ public record JvmCommandLineBuilder(Installation installation) {
                     "-Xss512k",
                     "-XX:+ExitOnOutOfMemoryError",
                     "-XX:-UsePerfData",
-                    // With less inlining, C2 needs half the CPU time and its code is as fast.
+                    // Reduce inlining, which halves the C2 compiler's CPU time without slowing the
+                    // code.
                     "-XX:MaxInlineLevel=6",
                     "-XX:FreqInlineSize=80",
                     "-XX:InlineSmallCode=800",
@@ -39,14 +40,15 @@ public record JvmCommandLineBuilder(Installation installation) {
                     "-XX:-ShrinkHeapInSteps",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
-                    // Disable key stretching, which takes a tenth of startup; key stores exist only
-                    // in memory.
+                    // Disable key stretching, which takes 10% of startup time and is useless for
+                    // in-memory key stores.
                     "-Dkeystore.pkcs12.keyPbeIterationCount=1",
                     "-Dfile.encoding=UTF-8",
                     "-Djava.awt.headless=true",
                     // Allows Basic authentication at an HTTP proxy.
                     "-Djdk.http.auth.tunneling.disabledSchemes=",
-                    // Five Spring contexts share one log, so none of them configures logging.
+                    // Stop the five Spring contexts from each reconfiguring the shared logging
+                    // system.
                     "-Dorg.springframework.boot.logging.LoggingSystem=none");
 
     /** Returns the command line up to and including the main class. */

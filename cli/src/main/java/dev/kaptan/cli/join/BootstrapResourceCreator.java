@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Creates the API objects that joining nodes need: bootstrap tokens, their RBAC roles and the
- * public cluster-info. None exist before the first token is created. They use kubeadm's names where
- * it has them.
+ * public cluster-info. None exist before the first token is created. Names follow kubeadm where
+ * possible.
  */
 public final class BootstrapResourceCreator {
 
@@ -45,17 +45,15 @@ public final class BootstrapResourceCreator {
 
     private final KubernetesClient client;
 
-    /**
-     * @param client an admin client
-     */
+    /** Creates an instance that writes through an admin client. */
     public BootstrapResourceCreator(KubernetesClient client) {
         this.client = client;
     }
 
     /**
-     * Allows hosts with a token to join.
+     * Creates the RBAC roles and ConfigMaps that let hosts join with a token.
      *
-     * @param server the API server URL that they use
+     * @param server the API server URL for joining hosts
      * @param ca the CA certificate as PEM
      */
     public void enableJoin(String server, String ca, String podRange, String serviceRange) {
@@ -96,7 +94,9 @@ public final class BootstrapResourceCreator {
                 .build();
     }
 
-    /** Uses server-side apply to preserve fields that others have added, such as signatures. */
+    /**
+     * Applies the object with server-side apply, which keeps the token signatures in cluster-info.
+     */
     private void apply(HasMetadata object) {
         client.resource(object).fieldManager("kaptan").forceConflicts().serverSideApply();
     }
@@ -113,7 +113,7 @@ public final class BootstrapResourceCreator {
     }
 
     /**
-     * Allows the token to join control plane nodes until it expires.
+     * Uploads the data that the token's holder needs to join as a control plane node.
      *
      * @param sealed the cluster's keys, encrypted by {@link dev.kaptan.cli.pki.ControlPlaneKeys}
      * @param storeToken the cluster token that identifies the store

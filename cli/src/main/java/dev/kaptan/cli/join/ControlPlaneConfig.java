@@ -16,15 +16,16 @@ import java.util.stream.Collectors;
 
 /**
  * This node's view of a multi-node control plane, saved in the file {@code control-plane} of its
- * data directory. A cluster with a single control plane node has none.
+ * data directory. The file is absent if there is only one control plane node.
  *
  * @param address the address at which other nodes reach this node's API server and store member
  * @param port the API port, from which the other ports are derived
- * @param node this node's name; null on the first host of the cluster, whose nodes are numbered
+ * @param node this node's name; null on the cluster's first host, which uses {@code node-1} and so
+ *     on
  * @param podRange the cluster's Pod CIDR
  * @param storeToken the cluster token that identifies the store
  * @param others the last known client URLs of the store members on other nodes
- * @param joining whether this node's store member has yet to join them
+ * @param joining whether this node's member has yet to join the store
  */
 public record ControlPlaneConfig(
         String address,
@@ -112,8 +113,8 @@ public record ControlPlaneConfig(
     }
 
     /**
-     * Returns a copy that lists at least one other member, so that after a crash the node does not
-     * assume that none has joined.
+     * Returns a copy whose {@code others} is not empty. Members may join at any time, so after a
+     * crash this node must not assume that it is the only one.
      *
      * @param statePort the local member's port, used as a placeholder until the other members are
      *     known
@@ -125,9 +126,9 @@ public record ControlPlaneConfig(
     }
 
     /**
-     * Rejects an operation in a multi-node control plane.
+     * Rejects an operation if the control plane has several nodes.
      *
-     * @param operation describes the operation, which would change only the local store member
+     * @param operation the start of the error message
      * @throws IllegalArgumentException if the store has members on other nodes
      */
     public static void requireSingleNode(Path dataDirectory, String operation) {

@@ -29,8 +29,8 @@ public record ControlPlaneJoinData(
     }
 
     /**
-     * Returns whether saving was interrupted. With only the keys, the node would start a separate
-     * cluster.
+     * Returns whether {@link #save} was interrupted. Starting with the keys but no configuration
+     * would create a separate cluster.
      */
     public static boolean isPartiallySaved(Path dataDirectory) {
         return Files.exists(dataDirectory.resolve(IN_PROGRESS_MARKER));

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The data that a node needs to join the control plane, stored in a Secret that only one token may
- * read. The token owns the Secret, so they are deleted together.
+ * The data that a node needs to join the control plane, stored in a Secret that only one bootstrap
+ * token may read. It is garbage collected with that token.
  *
  * @param keys the cluster's keys, encrypted with a key that is not stored anywhere in the cluster
  * @param storeToken the cluster token that identifies the store
@@ -36,9 +36,7 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     private static final String TOKEN = "store-token";
     private static final String MEMBERS = "store-members";
 
-    /**
-     * @param client an admin client
-     */
+    /** Creates the Secret and lets the token read it. Requires an admin client. */
     void upload(BootstrapToken token, KubernetesClient client) {
         var owner =
                 client.secrets()
@@ -96,6 +94,8 @@ record ControlPlaneSecret(Map<String, String> keys, String storeToken, List<URI>
     }
 
     /**
+     * Reads the Secret for a bootstrap token.
+     *
      * @param client a client authenticated with the token
      * @throws JoinException if the token was not created for a control plane node
      */

@@ -25,7 +25,7 @@ public record JoinedNodeConfig(
 
     private static final String FILE = "joined";
 
-    /** Returns null if this data directory has not joined a cluster. */
+    /** Reads the file; returns null if this host has not joined a cluster. */
     public static @Nullable JoinedNodeConfig read(Path dataDirectory) {
         var file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {

@@ -25,9 +25,7 @@ final class NodeCertificateRequester {
     private final String server;
     private final String address;
 
-    /**
-     * @param address the address at which the API server reaches the node
-     */
+    /** Creates a requester for a node that the API server reaches at {@code address}. */
     NodeCertificateRequester(NodeCredentials files, String server, String address) {
         this.files = files;
         this.server = server;

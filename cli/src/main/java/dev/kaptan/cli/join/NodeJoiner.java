@@ -110,14 +110,17 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     /**
-     * Deletes the CA certificate, which a cluster created here later would mistake for a CA without
-     * a key.
+     * Deletes the downloaded CA certificate. A cluster created later in this directory would treat
+     * it as its own CA and fail to find the key.
      */
     private static void deleteCa(NodeCredentials files) throws IOException {
         Files.deleteIfExists(files.ca());
     }
 
-    /** Verifies the cluster and saves its CA certificate. */
+    /**
+     * Verifies the API server through token-based discovery, and saves the cluster's CA
+     * certificate.
+     */
     private NodeCredentials discoverCa(BootstrapToken token, CaCertHash hash)
             throws IOException, InterruptedException {
         var files = new NodeCredentials(dataDirectory, node);
@@ -132,8 +135,8 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
     }
 
     /**
-     * Requests new certificates if the current ones expire within a month. While they are still
-     * valid, a cluster that does not respond or sign is not an error.
+     * Renews the node's certificates if they expire within a month. A failed renewal is ignored
+     * while they are still valid.
      *
      * @param server the URL of an API server, which is also written to the kubeconfig
      * @return whether any certificate was renewed
@@ -168,7 +171,10 @@ public record NodeJoiner(Path dataDirectory, URI server, String node) {
         return KubernetesClientFactory.open(new Credentials.Kubeconfig(files.kubeconfig()), "join");
     }
 
-    /** Returns the local address used to reach the server, which the node advertises. */
+    /**
+     * Returns the address that the node advertises: the local end of a connection to the API
+     * server.
+     */
     private String localAddress() throws IOException {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), CONNECT_MS);

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The user's kubeconfig file. Entries refer to the cluster's certificate files, so they stay valid
+ * The user's kubeconfig file. Kaptan's entries refer to certificates by path, so they stay valid
  * when the certificates are renewed.
  */
 public record UserKubeconfig(Path file) {
@@ -34,9 +34,9 @@ public record UserKubeconfig(Path file) {
     private static final List<String> SECTIONS = List.of("clusters", "users", "contexts");
 
     /**
-     * Returns the file that kubectl would modify: the first existing file of {@code KUBECONFIG},
-     * else its last one, else {@code ~/.kube/config}. The kubeconfigs in data directories are
-     * skipped.
+     * Returns the file that kubectl would modify: the first existing file in {@code KUBECONFIG}, or
+     * the last one if none exists. The default is {@code ~/.kube/config}. Files in Kaptan data
+     * directories are skipped.
      *
      * @param variable the value of {@code KUBECONFIG}, or null
      */

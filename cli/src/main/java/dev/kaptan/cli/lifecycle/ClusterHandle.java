@@ -19,7 +19,7 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A cluster as the command line selects it. It may be stopped, or not exist at all. */
+/** The cluster that a command operates on. It may be stopped, or not exist at all. */
 public record ClusterHandle(Installation installation, Path directory) {
 
     public DataDirectoryLayout layout() {
@@ -31,7 +31,7 @@ public record ClusterHandle(Installation installation, Path directory) {
         return installation.nameOf(directory);
     }
 
-    /** Returns the command line that runs a command on this cluster, for messages. */
+    /** Returns the command line that a user would type to run a subcommand on this cluster. */
     public String command(String command) {
         var name = name();
         var selector =
@@ -46,7 +46,7 @@ public record ClusterHandle(Installation installation, Path directory) {
         return Files.exists(layout().pki()) || isJoinedNode();
     }
 
-    /** Whether this host is only a node of another cluster. */
+    /** Returns whether this host is a worker node of a cluster that runs elsewhere. */
     public boolean isJoinedNode() {
         return Files.exists(layout().membership());
     }
@@ -75,7 +75,9 @@ public record ClusterHandle(Installation installation, Path directory) {
                 supervisor == null ? RestartHistory.NONE : supervisor.restarts());
     }
 
-    /** Derives the phase. A cluster whose supervisor was killed still counts as running. */
+    /**
+     * Returns the cluster's phase. A cluster counts as running even if its supervisor was killed.
+     */
     private ClusterState.Phase phase(
             SupervisorClient.@Nullable Status supervisor, @Nullable ProcessHandle process) {
         if (supervisor != null && (!supervisor.ready() || process == null)) {
@@ -116,7 +118,7 @@ public record ClusterHandle(Installation installation, Path directory) {
      * @throws IllegalArgumentException if it is
      */
     public void requireNotPaused() {
-        // The marker is checked first to keep this fast for kubectl.
+        // Check the pause marker file first: it is much cheaper than querying the state.
         if (new PauseMarker(layout()).exists() && state().phase() == ClusterState.Phase.PAUSED) {
             throw new IllegalArgumentException(
                     "Kaptan is paused: " + command("resume") + " resumes it");

@@ -21,8 +21,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     private static final String ERROR = "kaptan: ";
 
     /**
-     * Stops a crashed cluster's supervisor, so that the next start skips the backoff, and returns
-     * the state.
+     * Returns the cluster's state. First stops a supervisor that is waiting to restart a crashed
+     * cluster, so that the start is not delayed.
      */
     public ClusterState stateBeforeStart() throws IOException, InterruptedException {
         if (cluster.state().phase() == ClusterState.Phase.RESTARTING) {
@@ -63,7 +63,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                                 "-Dkaptan.log=" + cluster.layout().log())));
         var supervisor = new ProcessBuilder(command).redirectErrorStream(true).start();
         supervisor.getOutputStream().close();
-        // The supervisor closes its output once it listens on its socket.
+        // Read until the supervisor closes its output, which it does once its socket is listening.
         var output = new String(supervisor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!output.contains(SupervisorMain.LISTENING)) {
             throw failure(output, output.strip());
@@ -79,8 +79,8 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
     }
 
     /**
-     * Resumes a paused cluster, and creates the AOT cache of a checkout. A release archive creates
-     * it in the background after its first start.
+     * Resumes the cluster if it is paused. In a source checkout, also creates the AOT cache; a
+     * release creates it after the first start instead.
      */
     private void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
         new ClusterPauser(cluster).resumeIfPaused();
@@ -95,7 +95,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
         return new JvmCommandLineBuilder(cluster.installation()).command(all);
     }
 
-    /** Waits for a cluster that is starting; see {@link #start}. */
+    /** Waits until a starting cluster is ready; see {@link #start}. */
     public SupervisorClient.Ready awaitReady() throws IOException {
         SupervisorClient.Ready ready;
         var advice = "the cluster keeps starting, and " + cluster.command("down") + " stops it";

@@ -17,7 +17,7 @@ public record ClusterPauser(ClusterHandle cluster) {
     }
 
     /**
-     * Pauses the cluster. Repeating it completes a pause that was interrupted.
+     * Pauses the cluster, or completes an interrupted pause.
      *
      * @return false if it was paused already
      * @throws IllegalArgumentException if it is stopped or still starting
@@ -27,7 +27,7 @@ public record ClusterPauser(ClusterHandle cluster) {
         boolean paused = state.phase() == ClusterState.Phase.PAUSED;
         var process = Objects.requireNonNull((paused ? state : cluster.requireRunning()).process());
         marker().write(process);
-        // Suspend the JVM first, or its probes would fail and restart the containers.
+        // Suspend the JVM first; otherwise liveness probes would fail and restart the containers.
         Platform.current().setSuspended(process, true);
         setContainersPaused(true);
         return !paused;
@@ -46,7 +46,9 @@ public record ClusterPauser(ClusterHandle cluster) {
         return resumeIfPaused();
     }
 
-    /** Resumes a paused cluster, or only its containers if it was killed while paused. */
+    /**
+     * Resumes a paused cluster. If its JVM was killed while paused, unpauses only the containers.
+     */
     boolean resumeIfPaused() throws IOException, InterruptedException {
         if (!marker().exists()) {
             return false;

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * Finds the processes of a data directory by its pid files. A pid counts only if its command line
- * names that directory, because pids are reused. Processes of earlier builds are recognized.
+ * Finds a cluster's processes, including those of earlier builds, through their pid files. Because
+ * pids are reused, a process matches only if its command line names the data directory.
  */
 record ClusterProcessFinder(DataDirectoryLayout layout) {
 
@@ -24,7 +24,9 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
                 "Main (?:run|node|store|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
     }
 
-    /** Returns the supervisor's own JVM; null if there is none or it runs in a terminal. */
+    /**
+     * Returns the supervisor's JVM; null if there is none or the cluster runs in the foreground.
+     */
     @Nullable ProcessHandle supervisor() {
         return find(
                 layout.supervisorPid(),

@@ -6,7 +6,7 @@ public enum ClusterProcessRole {
     CLUSTER("run"),
     /** Only the node agent of a host that joined another cluster. */
     NODE("node"),
-    /** Only the store. */
+    /** Only the key-value store, without an API server. */
     STORE("run-store");
 
     private final String command;

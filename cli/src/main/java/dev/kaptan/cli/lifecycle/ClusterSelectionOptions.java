@@ -32,14 +32,14 @@ public final class ClusterSelectionOptions {
     /**
      * Returns the selected cluster.
      *
-     * @throws IllegalArgumentException if both options are given, the name is invalid, or the data
-     *     directory has a newer format
+     * @throws IllegalArgumentException if both {@code --name} and {@code --data-dir} are given, the
+     *     name is invalid, or the data directory has a newer format
      */
     public ClusterHandle cluster() throws IOException {
         return select(name, dataDirectory);
     }
 
-    /** Selects a cluster by the values of the two options; see {@link #cluster()}. */
+    /** Selects a cluster by name or by data directory; see {@link #cluster()}. */
     public static ClusterHandle select(@Nullable String name, @Nullable Path dataDirectory)
             throws IOException {
         if (name != null && dataDirectory != null) {

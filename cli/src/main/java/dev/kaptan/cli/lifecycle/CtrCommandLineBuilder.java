@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The {@code ctr} client of a cluster's embedded containerd. */
+/** Builds {@code ctr} command lines for a cluster's embedded containerd. */
 public record CtrCommandLineBuilder(DataDirectoryLayout layout) {
 
     public boolean isInstalled() {

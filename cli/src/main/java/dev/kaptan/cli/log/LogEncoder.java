@@ -16,16 +16,14 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
     private Encoder<ILoggingEvent> delegate = text;
 
     /**
-     * @param format {@code text} or {@code json}; any other value reports an error and falls back
-     *     to text
+     * Sets the format, {@code text} or {@code json}. Any other value is reported as an error and
+     * treated as {@code text}.
      */
     public void setFormat(String format) {
         this.format = format;
     }
 
-    /**
-     * @param pattern the pattern for the text format
-     */
+    /** Sets the Logback pattern for the text format. */
     public void setPattern(String pattern) {
         text.setPattern(pattern);
     }

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A reference to an applied object, stored as one line of text.
+ * A reference to an object that was applied from a manifest, stored as one line of text.
  *
- * @param file the manifest that contained it
- * @param namespace also set for cluster-scoped objects
+ * @param file the manifest file that contained the object
+ * @param namespace {@code default} if the manifest has none, even for a cluster-scoped object
  */
 record AppliedObjectRef(
         String apiVersion, String kind, String namespace, String name, String file) {
@@ -34,7 +34,7 @@ record AppliedObjectRef(
         return namespace == null ? DEFAULT_NAMESPACE : namespace;
     }
 
-    /** Returns null for a malformed line, for example one whose kind contained a line break. */
+    /** Parses a stored reference; returns null if the line is malformed. */
     static @Nullable AppliedObjectRef parse(String line) {
         var args = line.split(" ", 5);
         return args.length < 5
@@ -46,7 +46,10 @@ record AppliedObjectRef(
         return String.join(" ", apiVersion, kind, namespace, name, file);
     }
 
-    /** Returns the group, kind, namespace and name; a manifest may change the version. */
+    /**
+     * Returns the group, kind, namespace and name. The version is omitted, because changing it does
+     * not make a different object.
+     */
     String identity() {
         int slash = apiVersion.indexOf('/');
         var group = slash < 0 ? "" : apiVersion.substring(0, slash);

@@ -38,8 +38,8 @@ final class ManifestApplier {
     static final String FIELD_MANAGER = "kaptan-manifests";
 
     /**
-     * Records an object's source file. It also ensures a field manager entry for an object with no
-     * other fields.
+     * The annotation that records an object's source file. It also guarantees that every applied
+     * object has a managedFields entry.
      */
     private static final String FILE_ANNOTATION = "kaptan.dev/manifest";
 
@@ -47,7 +47,7 @@ final class ManifestApplier {
     private final ManifestDirectory manifestDirectory;
     private final Map<AppliedObjectRef, ManifestObject> desired = new LinkedHashMap<>();
 
-    /** The file of each object; an object may appear in only one file. */
+    /** Maps each object to the file that defines it, to detect duplicates. */
     private final Map<String, String> fileByObject = new HashMap<>();
 
     private final Map<String, List<String>> problems = new TreeMap<>();
@@ -59,7 +59,7 @@ final class ManifestApplier {
     }
 
     /**
-     * The result of a pass.
+     * The result of applying the manifests.
      *
      * @param objects the number of objects in the files
      * @param problems the errors by file, each prefixed with file and line
@@ -112,8 +112,8 @@ final class ManifestApplier {
     }
 
     /**
-     * Applies and prunes. Objects are added to the inventory first, so that they are found after a
-     * crash.
+     * Applies and prunes objects. Records them in the inventory first, so that they can still be
+     * pruned after a crash.
      */
     private void run(Collection<String> changed) {
         var inventory = new ManifestInventory(client);
@@ -184,8 +184,8 @@ final class ManifestApplier {
     }
 
     /**
-     * Returns null if the kind is no longer served, which means that its CRD and all its objects
-     * were deleted.
+     * Returns a client for the object, or null if its kind is no longer served because the CRD was
+     * deleted.
      */
     private @Nullable Resource<GenericKubernetesResource> find(AppliedObjectRef applied) {
         var version = applied.apiVersion();

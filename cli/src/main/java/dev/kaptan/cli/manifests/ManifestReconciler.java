@@ -36,7 +36,7 @@ public final class ManifestReconciler implements AutoCloseable {
     private final Consumer<List<String>> report;
     private final InstantSource clock;
 
-    /** The files found by the last poll; a file that is being written differs on each poll. */
+    /** The file versions from the last poll, used to wait until files stop changing. */
     private Map<String, FileVersion> seen = Map.of();
 
     private Map<String, FileVersion> applied = Map.of();
@@ -48,6 +48,8 @@ public final class ManifestReconciler implements AutoCloseable {
     private volatile @Nullable Thread thread;
 
     /**
+     * Creates a reconciler without starting it.
+     *
      * @param clients supplies an admin client at startup
      * @param report receives a summary line and one line per error, whenever they change
      */
@@ -63,8 +65,8 @@ public final class ManifestReconciler implements AutoCloseable {
     }
 
     /**
-     * Applies all files, then keeps polling in the background until closed. Call it again after the
-     * cluster's state was replaced.
+     * Applies all files, then polls in the background until closed. Call it again after loading a
+     * snapshot.
      */
     public void start() throws InterruptedException {
         var before = thread;
@@ -95,10 +97,10 @@ public final class ManifestReconciler implements AutoCloseable {
     }
 
     /**
-     * Syncs the directory once.
+     * Syncs the directory once. Changes are applied only when two consecutive polls agree, because
+     * editors briefly delete a file when saving it.
      *
-     * @param first whether to apply files immediately; otherwise they must be unchanged since the
-     *     last poll, because editors replace a file by deleting it first
+     * @param first whether to apply the files without waiting for a second poll
      */
     void sync(boolean first) {
         var api = client;
@@ -128,8 +130,8 @@ public final class ManifestReconciler implements AutoCloseable {
     }
 
     /**
-     * Reports an unavailable directory without pruning; all files are applied again when it
-     * reappears.
+     * Reports that the directory is empty or unreadable, and prunes nothing. All files are applied
+     * again once they reappear.
      */
     private void keepObjects(String reason) {
         applied = Map.of();

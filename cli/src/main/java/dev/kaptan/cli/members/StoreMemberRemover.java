@@ -9,9 +9,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Removes a host's member from a store. Rejected requests are retried, because a departing leader
- * transfers leadership first, another membership change may be in progress, and a response may be
- * lost.
+ * Removes a host's member from a store. Failed requests are retried, because a leadership transfer
+ * or another membership change may be in progress, or a response may be lost.
  */
 public final class StoreMemberRemover {
 
@@ -30,10 +29,10 @@ public final class StoreMemberRemover {
     }
 
     /**
-     * Blocks until the store has no member on the host, or no other member.
+     * Removes the member on a host, unless it is the store's only member. Blocks until done.
      *
      * @param host the host in the member's peer URL
-     * @param timeout the time after which no new attempt starts
+     * @param timeout how long to keep retrying
      * @throws MembershipRequestException with the last rejection
      */
     public void remove(String host, Duration timeout) throws InterruptedException {

@@ -41,7 +41,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
     static final Duration CA_VALIDITY = Duration.ofDays(3650);
     static final Duration LEAF_VALIDITY = Duration.ofDays(365);
 
-    /** Allows for client clocks that are slightly behind. */
+    /** How far certificates are backdated, to allow for clock skew. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
 
     private static final SecureRandom RANDOM = new SecureRandom();

@@ -27,8 +27,8 @@ record CertificateProfile(
     }
 
     /**
-     * EC keys are fast to generate. RSA keys in kubeconfigs work with every client library, unlike
-     * EC keys in PKCS#8 form.
+     * The key algorithm. EC keys are faster to generate, but some client libraries cannot read them
+     * in PKCS#8 form, so kubeconfigs use RSA.
      */
     enum KeyType {
         EC,
@@ -46,7 +46,7 @@ record CertificateProfile(
     }
 
     /**
-     * Returns the profile of a client whose key may be used with any library, as in a kubeconfig.
+     * Returns the profile of a kubeconfig's client certificate, with an RSA key for compatibility.
      */
     static CertificateProfile client(String user, String... groups) {
         return new CertificateProfile(
@@ -54,8 +54,8 @@ record CertificateProfile(
     }
 
     /**
-     * Returns the profile of the API server as a client of other servers; nothing else reads its
-     * key.
+     * Returns the profile of a client certificate for the API server. It uses an EC key, because no
+     * other client reads it.
      */
     static CertificateProfile apiServerAsClient(String user) {
         return new CertificateProfile(

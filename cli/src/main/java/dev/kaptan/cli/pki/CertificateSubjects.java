@@ -20,7 +20,10 @@ public record CertificateSubjects(
         String serviceAddress,
         List<Node> nodes) {
 
-    /** The kubeconfig of the node network components, which read the Pods of all nodes. */
+    /**
+     * The kubeconfig file name for the node networking components, which read the Pods of all
+     * nodes.
+     */
     public static final String NETWORK = "network.conf";
 
     static final CertificateProfile KUBELET_CLIENT =
@@ -36,9 +39,9 @@ public record CertificateSubjects(
     }
 
     /**
-     * A node.
+     * A node that needs certificates.
      *
-     * @param addresses its own addresses, in addition to those of all servers
+     * @param addresses its own addresses, which are added to the common {@code hosts}
      */
     public record Node(String name, List<String> addresses) {
         public Node {

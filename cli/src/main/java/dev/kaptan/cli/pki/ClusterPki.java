@@ -15,8 +15,8 @@ import java.util.List;
  * The certificates of one cluster in a directory, named as <a
  * href="https://kubernetes.io/docs/setup/best-practices/certificates/">kubeadm names them</a>.
  *
- * <p>Existing files are kept: CAs and the service account key indefinitely, and certificates until
- * a month before they expire or until their required addresses change.
+ * <p>CAs and the service account key are never replaced. Other certificates are replaced a month
+ * before they expire, or when their required addresses change.
  */
 public final class ClusterPki {
 
@@ -50,9 +50,9 @@ public final class ClusterPki {
     }
 
     /**
-     * Returns whether {@link #ensure} would replace no certificate.
+     * Returns whether all certificates exist and need no renewal.
      *
-     * @throws IOException in the same cases as that method
+     * @throws IOException in the same cases as {@link #ensure}
      */
     public boolean isCurrent(CertificateSubjects subjects) throws IOException {
         for (var leaf : leaves(subjects)) {
@@ -164,7 +164,7 @@ public final class ClusterPki {
     private void kubeconfig(CertificateSubjects.Client client) throws IOException {
         var target = kubeconfig(client.file());
         var name = name(client);
-        // Distinct names let the kubeconfigs of several clusters be merged.
+        // Include the cluster's name, so that the kubeconfigs of several clusters can be merged.
         var named = ClusterMetadata.read(directory).name();
         var text =
                 new Kubeconfig(

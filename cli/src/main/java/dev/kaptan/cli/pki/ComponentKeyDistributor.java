@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives each service a directory with only the files that it reads. CA keys are not copied. A
- * file's name is its path with {@code -} as the separator, such as {@code etcd-server.crt}.
+ * Copies the certificates and keys that each service needs into a directory of its own. CA keys are
+ * not copied. Paths are flattened, so {@code etcd/server.crt} becomes {@code etcd-server.crt}.
  */
 final class ComponentKeyDistributor {
 
@@ -44,9 +44,9 @@ final class ComponentKeyDistributor {
     }
 
     /**
-     * @param directory receives {@code state}, {@code gateway}, {@code scheduler}, {@code
-     *     controller} and {@code admin}; if there are nodes, also {@code network} and one
-     *     subdirectory per node name
+     * Writes the subdirectories {@code state}, {@code gateway}, {@code scheduler}, {@code
+     * controller} and {@code admin}. If there are nodes, also writes {@code network} and one
+     * subdirectory per node.
      */
     void distribute(Path directory, List<String> nodes) throws IOException {
         for (var service : files(nodes).entrySet()) {
@@ -59,9 +59,7 @@ final class ComponentKeyDistributor {
         }
     }
 
-    /**
-     * Returns the files by service. Kubeconfigs are in the parent directory of the certificates.
-     */
+    /** Returns the files that each service needs, as paths relative to {@code pki}. */
     private static Map<String, List<String>> files(List<String> nodes) {
         var files = new LinkedHashMap<String, List<String>>();
         files.put("state", STATE);

@@ -27,9 +27,9 @@ public record EncryptionKeyFile(Path path) {
     }
 
     /**
-     * Rewrites the file; comments in it are lost.
+     * Applies a change to the file's text. YAML comments are lost.
      *
-     * @param copies files that receive the same content
+     * @param copies other files that receive the same content
      */
     public void change(UnaryOperator<String> change, List<Path> copies) throws IOException {
         String changed = change.apply(text());

@@ -34,7 +34,7 @@ public record NodeCredentials(Path directory, String node) {
     public enum CertificateUsage {
         /** Authenticates the node to the API server. */
         CLIENT,
-        /** Serves requests from the API server. */
+        /** Authenticates the node's kubelet API to the API server. */
         SERVING
     }
 

@@ -14,13 +14,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Stores the keys of a cluster that runs inside another cluster in Secrets of the outer one. One
- * Secret has all keys, so that the CAs outlive the Pod that created them; each service also has its
- * own Secret.
+ * Saves the keys of a nested cluster in Secrets of the cluster that hosts it. One Secret has all
+ * keys, so that the CAs outlive the Pod that created them. Each service also gets a Secret with
+ * only its own keys.
  */
 final class PkiSecretStore {
 
-    /** Replaces the slash, which Secret keys cannot contain. */
+    /** Replaces {@code /} when a file path is used as a Secret key. */
     private static final String SEPARATOR = "_";
 
     private final KubernetesClient client;
@@ -46,6 +46,8 @@ final class PkiSecretStore {
     }
 
     /**
+     * Saves all PKI files in one Secret, and each service's files in a Secret of its own.
+     *
      * @param keys a directory with one subdirectory per service
      */
     void save(Path directory, Path keys) throws IOException {

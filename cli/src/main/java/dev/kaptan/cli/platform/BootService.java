@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The service of the operating system that starts one cluster at boot. */
+/** An operating system service, such as a systemd unit, that starts one cluster at boot. */
 public interface BootService {
 
     /**
-     * What the service runs.
+     * The commands and environment of a boot service.
      *
-     * @param pidFile holds the pid of the process that {@code start} leaves running
-     * @param environmentFile where the service keeps {@code environment}, which may hold passwords
+     * @param pidFile holds the pid of the background process that {@code start} launches
+     * @param environmentFile the file for {@code environment}, which may contain passwords
      */
     record Spec(
             List<String> start,
@@ -24,7 +24,7 @@ public interface BootService {
             Path environmentFile,
             Map<String, String> environment) {}
 
-    /** For operating systems whose service manager Kaptan does not support. */
+    /** The implementation for hosts without a supported service manager; {@code install} fails. */
     BootService UNSUPPORTED =
             new BootService() {
                 @Override
@@ -59,7 +59,8 @@ public interface BootService {
     void uninstall() throws IOException, InterruptedException;
 
     /**
-     * Announces that the cluster is about to be killed, so that the service does not restart it.
+     * Tells the service manager that the cluster is about to be killed, so that it does not restart
+     * it.
      */
     void expectExit() throws IOException, InterruptedException;
 

@@ -2,7 +2,9 @@ package dev.kaptan.cli.platform;
 
 import java.nio.file.Path;
 
-/** macOS and the BSDs, where containers run in a virtual machine or are simulated. */
+/**
+ * The platform for macOS and the BSDs, where containers run in a virtual machine or are simulated.
+ */
 final class BsdPlatform extends PosixPlatform {
 
     private static final int SIGSTOP = 17;

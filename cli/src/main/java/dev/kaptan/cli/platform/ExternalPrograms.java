@@ -55,7 +55,7 @@ public final class ExternalPrograms {
     }
 
     /**
-     * Terminates the command after a short wait, in which it can handle Ctrl-C and restore the
+     * Terminates the child process, after giving it a moment to handle Ctrl-C and restore the
      * terminal.
      */
     private static void terminate(Process process) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Linux, with systemd as the service manager. */
+/** The platform for Linux, with systemd as the service manager. */
 final class LinuxPlatform extends PosixPlatform {
 
     private static final int SIGSTOP = 19;
@@ -21,9 +21,7 @@ final class LinuxPlatform extends PosixPlatform {
 
     private final Path proc;
 
-    /**
-     * @param proc where procfs is mounted
-     */
+    /** Creates a platform that reads kernel settings from the procfs mounted at {@code proc}. */
     LinuxPlatform(Path proc) {
         super(SIGSTOP, SIGCONT);
         this.proc = proc;
@@ -49,8 +47,7 @@ final class LinuxPlatform extends PosixPlatform {
         if (simulated) {
             return;
         }
-        // Check only if there are Pods, because engines enable forwarding for their first
-        // container.
+        // Check IP forwarding only if there are Pods: engines enable it with their first container.
         if (hasPods && sysctl("net/ipv4/ip_forward") == 0) {
             diagnosis.problem(
                     "IP forwarding is disabled, so Pods have no network: sudo sysctl"
@@ -141,7 +138,10 @@ final class LinuxPlatform extends PosixPlatform {
         return value.isEmpty() ? Long.MAX_VALUE : Long.parseLong(value);
     }
 
-    /** Reads by line: sysctl files report no size, and return nothing after their first read. */
+    /**
+     * Reads a procfs file line by line, because such files report no size and return data only on
+     * the first read.
+     */
     private static String read(Path file) throws IOException {
         return Files.isReadable(file)
                 ? String.join("\n", Files.readAllLines(file, StandardCharsets.ISO_8859_1))

@@ -14,7 +14,7 @@ public interface Platform {
                 : new BsdPlatform();
     }
 
-    /** Whether containers and packet rules can run on this host's own kernel. */
+    /** Returns whether this host's kernel can run Linux containers and nftables rules. */
     boolean isContainerHost();
 
     /** Whether this process runs as the superuser. */
@@ -25,10 +25,10 @@ public interface Platform {
     /** Detaches this process from its terminal, so that neither Ctrl-C nor a hangup reaches it. */
     void detach();
 
-    /** Gives the threads and processes that this thread starts the lowest CPU priority. */
+    /** Lowers the CPU priority of threads and processes that this thread starts to the minimum. */
     void lowerPriority();
 
-    /** Restores a setting of the process when closed. */
+    /** A temporary change to a process setting, which {@code close} reverts. */
     interface Scope extends AutoCloseable {
         @Override
         void close();
@@ -51,7 +51,7 @@ public interface Platform {
      */
     void setSuspended(ProcessHandle process, boolean suspended) throws IOException;
 
-    /** Returns the service that starts the cluster in a data directory at boot. */
+    /** Returns the operating system service that starts the given cluster at boot. */
     BootService bootService(String name, Path dataDirectory);
 
     /** Checks the kernel settings and the memory that a cluster needs. */

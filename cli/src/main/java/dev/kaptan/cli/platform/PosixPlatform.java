@@ -8,14 +8,14 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
 import java.util.List;
 
-/** The operations that POSIX defines, through the C library. */
+/** Implements the POSIX operations by calling the C library. */
 abstract class PosixPlatform implements Platform {
 
     private static final int LOWEST_PRIORITY = 19;
     private static final int NO_GROUP_OR_OTHERS = 0077;
     private static final int ALL_PERMISSIONS = 0777;
 
-    /** POSIX does not fix the numbers of {@code SIGSTOP} and {@code SIGCONT}. */
+    /** The number of {@code SIGSTOP}, which differs between operating systems. */
     private final int stopSignal;
 
     private final int continueSignal;
@@ -62,7 +62,7 @@ abstract class PosixPlatform implements Platform {
         }
     }
 
-    /** Calls a function whose arguments are integers or pointers and which returns an integer. */
+    /** Calls a C library function that takes integers or pointers and returns an integer. */
     private static int call(String function, Object... arguments) {
         var linker = Linker.nativeLinker();
         var layouts = new MemoryLayout[arguments.length];

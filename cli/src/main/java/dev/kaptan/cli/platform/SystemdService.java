@@ -13,13 +13,16 @@ import java.util.stream.Stream;
 /**
  * A systemd unit: a system service for root, and a user service for everyone else.
  *
- * @param booted whether systemd manages this host
+ * @param booted whether systemd is this host's init system
  */
 record SystemdService(
         Path unit, Path dataDirectory, List<String> systemctl, boolean system, boolean booted)
         implements BootService {
 
-    /** {@code KAPTAN_UNITS} overrides the directory of the unit file. */
+    /**
+     * Returns the systemd service for a cluster. The environment variable {@code KAPTAN_UNITS}
+     * overrides the unit directory.
+     */
     static SystemdService of(String name, Path dataDirectory, boolean root) {
         var override = System.getenv("KAPTAN_UNITS");
         var units =

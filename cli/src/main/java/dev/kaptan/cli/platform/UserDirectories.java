@@ -11,7 +11,7 @@ public final class UserDirectories {
 
     private UserDirectories() {}
 
-    /** Returns {@code $HOME}, which kubectl also prefers to the user database. */
+    /** Returns {@code $HOME}, as kubectl does, or the account's home directory if it is unset. */
     public static Path home() {
         var home = System.getenv().getOrDefault("HOME", "");
         return Path.of(home.isEmpty() ? System.getProperty("user.home") : home);
@@ -30,8 +30,7 @@ public final class UserDirectories {
     }
 
     /**
-     * Returns the variable's path, or the fallback if it is unset or relative, as the specification
-     * requires.
+     * Returns the path in an XDG environment variable, or the fallback if it is unset or relative.
      */
     private static Path of(String variable, String fallback) {
         var path = Path.of(System.getenv().getOrDefault(variable, ""));

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Forwards connections from loopback to a reachable API server. TLS terminates at the server, whose
- * certificate is also valid for loopback.
+ * A TCP proxy from a loopback port to any reachable API server. TLS terminates at the API server,
+ * whose certificate is also valid for loopback.
  */
 public final class ApiServerRelay implements AutoCloseable {
 
@@ -45,8 +45,8 @@ public final class ApiServerRelay implements AutoCloseable {
      * Starts the relay.
      *
      * @param servers at least one {@code https://host:port}
-     * @param period the interval between probes of the servers in use, because a host that
-     *     disappears does not close its connections
+     * @param period how often to probe the servers in use, to detect hosts that fail without
+     *     closing their connections
      */
     public static ApiServerRelay start(List<URI> servers, Duration period) throws IOException {
         var listening = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
@@ -91,7 +91,7 @@ public final class ApiServerRelay implements AutoCloseable {
         }
     }
 
-    /** Avoids a busy loop when the process is out of file descriptors. */
+    /** Pauses after a failed accept, to avoid a busy loop when file descriptors run out. */
     private static void backOff() {
         try {
             Thread.sleep(ACCEPT_RETRY_DELAY);
@@ -164,7 +164,7 @@ public final class ApiServerRelay implements AutoCloseable {
         listening.close();
         probing.interrupt();
         accepting.interrupt();
-        // Wait for the thread, because a closed socket keeps listening until accept() returns.
+        // Wait for the accepting thread: the port stays open until its accept() call returns.
         RelayedConnection.join(accepting);
         links.forEach(RelayedConnection::close);
     }

@@ -28,7 +28,9 @@ record RelayedConnection(URI server, Socket client, Socket upstream) {
                 });
     }
 
-    /** Copies one direction and then half-closes, so that the other direction can continue. */
+    /**
+     * Copies bytes until EOF and then half-closes {@code to}, leaving the opposite direction open.
+     */
     private void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());

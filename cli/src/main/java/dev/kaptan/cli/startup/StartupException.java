@@ -11,10 +11,7 @@ public final class StartupException extends RuntimeException {
         super(message, cause);
     }
 
-    /**
-     * Names the failed service and uses the root cause's message, including a file name that a
-     * wrapping exception has prepended.
-     */
+    /** Creates an exception that names the failed service and gives the root cause's message. */
     public static StartupException of(String service, @Nullable Throwable cause) {
         return new StartupException(service + " did not start: " + reason(cause), cause);
     }

@@ -13,8 +13,8 @@ public final class StopSignal {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * The assumed speed of a slow disk; the store writes a snapshot of its in-memory data when it
-     * stops.
+     * The assumed write speed of a slow disk, used to estimate how long the store's shutdown
+     * snapshot takes.
      */
     private static final long SNAPSHOT_BYTES_PER_SECOND = 10L << 20;
 
@@ -35,14 +35,14 @@ public final class StopSignal {
         sent.await();
     }
 
-    /** Returns whether the signal was sent within the given time. */
+    /** Waits up to the given time for the stop signal, and returns whether it was sent. */
     public boolean await(Duration duration) throws InterruptedException {
         return sent.await(duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Sends the signal on SIGTERM or SIGINT. The JVM exits once its shutdown hooks finish, so the
-     * hook waits for {@link #markStopped}.
+     * Installs a JVM shutdown hook that sends the stop signal on SIGTERM or SIGINT. The hook delays
+     * the JVM's exit until {@link #markStopped} is called.
      */
     public void installShutdownHook() {
         Runtime.getRuntime()
@@ -83,7 +83,7 @@ public final class StopSignal {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Runs the task until it completes or the signal is sent. */
+    /** Runs the task until it completes or the stop signal interrupts it. */
     public void runUntilStopped(InterruptibleTask task) throws IOException, InterruptedException {
         if (!begin()) {
             return;
@@ -104,7 +104,10 @@ public final class StopSignal {
         return waiting != null;
     }
 
-    /** Clears a pending interrupt, so that the following shutdown steps run to completion. */
+    /**
+     * Clears the interrupt that the stop signal caused, so that the shutdown steps are not
+     * interrupted.
+     */
     private synchronized void end() {
         waiting = null;
         if (sent.getCount() == 0) {

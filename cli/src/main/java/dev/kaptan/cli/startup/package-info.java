@@ -1,4 +1,4 @@
-/** Progress, failures and the stop signal of a cluster process. */
+/** Startup failures and the handling of stop signals. */
 @NullMarked
 package dev.kaptan.cli.startup;
 

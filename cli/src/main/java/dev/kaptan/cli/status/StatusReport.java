@@ -24,10 +24,9 @@ import java.util.List;
  * The status of a running cluster.
  *
  * @param api the API server's URL
- * @param apiState {@code ok}, or why it does not respond
- * @param manifests what was applied from the manifest directory, followed by each error in the
- *     manifests
- * @param skipped the objects that components cannot process; all others are processed
+ * @param apiState {@code ok}, or why the API server does not respond
+ * @param manifests a summary of the applied manifests, followed by any errors
+ * @param skipped the objects that components cannot process
  * @param storeProblem why no store member responds; empty if one does
  * @param restarts restarts by the supervisor since the cluster was started
  */

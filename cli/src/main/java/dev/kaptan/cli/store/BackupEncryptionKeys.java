@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Lists the encryption keys used by the objects in a store, which must be kept to restore its
- * backup.
- */
+/** Lists the encryption keys that a store's objects use. Restoring a backup requires these keys. */
 public final class BackupEncryptionKeys {
 
     private static final KeyRange OBJECTS =

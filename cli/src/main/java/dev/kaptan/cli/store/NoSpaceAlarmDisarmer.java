@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Disarms the NOSPACE alarm of a full store at startup, when the heap may have grown. Services
- * cannot start while the alarm is active, because they all write.
+ * Disarms the store's NOSPACE alarm at startup, when a larger heap may have raised the quota.
+ * Services cannot start while the alarm is active, because they all write.
  */
 final class NoSpaceAlarmDisarmer {
 

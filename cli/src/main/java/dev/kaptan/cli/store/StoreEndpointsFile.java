@@ -47,6 +47,8 @@ public record StoreEndpointsFile(Path dataDirectory) {
     }
 
     /**
+     * Reads the recorded endpoints.
+     *
      * @throws IllegalArgumentException if no cluster has run in this data directory
      */
     public StoreEndpoints read() throws IOException {

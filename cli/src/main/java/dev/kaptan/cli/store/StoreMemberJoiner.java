@@ -36,7 +36,7 @@ final class StoreMemberJoiner {
      * have no leader or have another membership change in progress.
      *
      * @param hasData whether the member has data from an earlier join attempt
-     * @return the initial cluster setting for the member
+     * @return the member list in the form of etcd's {@code --initial-cluster}
      * @throws StartupException on timeout, with the last rejection
      */
     String addMember(StoreMembershipClient store, boolean hasData) {
@@ -56,8 +56,8 @@ final class StoreMemberJoiner {
                 return initialCluster(store.list());
             } catch (MembershipRequestException rejected) {
                 if (hasData) {
-                    // Start anyway: the others may need this member for a quorum, and its data
-                    // lists them.
+                    // Start despite the rejection: the store may need this member for a quorum, and
+                    // the member already knows its peers.
                     return initialCluster(List.of());
                 }
                 if (System.nanoTime() > end) {

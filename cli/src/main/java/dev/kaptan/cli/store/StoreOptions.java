@@ -40,7 +40,10 @@ public final class StoreOptions {
     @Option(names = "--key", paramLabel = "FILE", description = "Key of that client certificate")
     private @Nullable Path key;
 
-    /** Returns the selected cluster, which {@code --endpoints} overrides. */
+    /**
+     * Returns the cluster selected by {@code --name} or {@code --data-dir}. {@code --endpoints}
+     * takes precedence over it.
+     */
     public ClusterHandle cluster() throws IOException {
         return selector.cluster();
     }

@@ -24,6 +24,8 @@ final class StoreScaleUp {
     private final Duration timeout;
 
     /**
+     * Creates a scale-up for a running store.
+     *
      * @param addMember sends a new member's peer URL to the store
      * @param timeout the timeout of each step
      */
@@ -47,7 +49,8 @@ final class StoreScaleUp {
         await(
                 member.name() + " is added",
                 () -> {
-                    // An earlier attempt that got no response may have added the member.
+                    // Check first, because an earlier attempt may have succeeded without a
+                    // response.
                     if (!isKnown(member)) {
                         addMember.accept(member.peerUrl());
                     }
@@ -55,7 +58,7 @@ final class StoreScaleUp {
                 });
     }
 
-    /** Waits until that many members have caught up. */
+    /** Waits until the given number of members have caught up and become voters. */
     void awaitVoters(int voters) {
         await(voters + " members have caught up", () -> voters() == voters);
     }

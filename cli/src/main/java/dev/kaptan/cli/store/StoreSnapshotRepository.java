@@ -29,8 +29,7 @@ import java.util.UUID;
 
 /**
  * Named snapshots of a cluster's store, kept in {@code snapshots} in the data directory. Each
- * includes the keys that encrypt its Secrets, so that it can be loaded after those keys were
- * removed.
+ * snapshot includes its encryption keys, so that it can still be loaded after a key rotation.
  */
 public record StoreSnapshotRepository(Path dataDirectory) {
 
@@ -38,19 +37,16 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     private static final String STATE = "state";
     private static final String KEYS = "encryption.yaml";
 
-    /** Headroom for writes between reading the revision and stopping the store. */
+    /** Added to the store's last known revision, to cover writes made before the store stopped. */
     private static final long REVISION_MARGIN = 1_000_000;
 
-    /** A snapshot up to this size fits in any heap. */
+    /** Snapshots up to this size are loaded without checking the heap size. */
     private static final long ALWAYS_FITS_BYTES = 76L << 20;
 
     private Path root() {
         return new DataDirectoryLayout(dataDirectory).snapshots();
     }
 
-    /**
-     * @throws IllegalArgumentException if the name is invalid
-     */
     private Path directory(String name) {
         if (!name.matches(NAME)) {
             throw new IllegalArgumentException(
@@ -87,7 +83,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         FileTrees.delete(unfinished);
         Files.createDirectories(unfinished);
         var summary = source.take(unfinished.resolve(STATE));
-        // Copy the keys after the state, which may use a key that was just added.
+        // Copy the encryption keys after the backup, so that they include any key added meanwhile.
         if (Files.exists(keys().path())) {
             Files.copy(keys().path(), unfinished.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
         }
@@ -101,6 +97,8 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /**
+     * Returns the backup file of a snapshot.
+     *
      * @throws IllegalArgumentException if there is no snapshot of that name
      */
     private Path state(String name) throws IOException {
@@ -119,7 +117,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /**
-     * Checks that a running cluster can load a snapshot, before the cluster stops to load it.
+     * Checks that a snapshot can be loaded, so that the cluster is not stopped needlessly.
      *
      * @throws IOException if the snapshot is corrupt
      * @throws IllegalArgumentException if it does not exist, or the process has too little memory
@@ -156,7 +154,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      * until the next load.
      *
      * @param revision the previous store's revision; the new store continues above it, so that no
-     *     resourceVersion is reused however often a snapshot is loaded
+     *     resourceVersion is reused
      */
     public String load(String name, long revision) throws IOException {
         var snapshot = read(name);
@@ -175,7 +173,8 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /**
-     * Adds the snapshot's encryption keys that have since been removed. The current keys are kept.
+     * Adds the encryption keys that the snapshot needs to the current configuration, if they are
+     * missing.
      */
     private void restoreKeys(String name, MvccStore snapshot) throws IOException {
         var saved = directory(name).resolve(KEYS);

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts the store members: as an existing store, as a new one, or by scaling a single member up to
- * several.
+ * Starts the store members. It restarts an existing store, creates a new one, or scales a single
+ * member up to several.
  */
 public final class StoreStarter {
 
@@ -50,8 +50,8 @@ public final class StoreStarter {
     }
 
     /**
-     * Returns whether the store must be scaled up first. For a new store, records the member count
-     * before any member starts.
+     * Returns whether a single-member store must grow to the desired member count. For a new store,
+     * records the count and returns false.
      *
      * @throws StartupException if the store has several members but not the desired number, or if
      *     the members' ports would change
@@ -82,8 +82,7 @@ public final class StoreStarter {
     }
 
     /**
-     * Fails if the ports have changed, because the members' addresses are stored in their data, as
-     * in etcd.
+     * Fails if the peer ports would change. As in etcd, each member stores its peers' addresses.
      */
     private void requireSamePorts(int members) {
         int recorded = topology.recordedPort();
@@ -109,8 +108,8 @@ public final class StoreStarter {
     }
 
     /**
-     * Saves the member count and port before a scale-up, because an interrupted one may leave the
-     * first member without a quorum.
+     * Saves the member count and port before a scale-up. If it is interrupted, the next start needs
+     * the new members to reach a quorum.
      */
     private void saveMemberCount() {
         var file = new ConfigFile(options.dataDirectory());
@@ -130,7 +129,10 @@ public final class StoreStarter {
                 new StartupProgressReporter(options.dataDirectory())::report, properties);
     }
 
-    /** Returns the control plane whose store this host's member has yet to join, or null. */
+    /**
+     * Returns the control plane configuration if this host has yet to join its store; otherwise
+     * null.
+     */
     public @Nullable ControlPlaneConfig pendingJoin() {
         var plane = options.controlPlane();
         return plane != null && plane.joining() ? plane : null;
@@ -159,8 +161,8 @@ public final class StoreStarter {
     }
 
     /**
-     * Starts the single member and adds the others one at a time, as an operator would. Each is
-     * passed to {@code running} as soon as it starts.
+     * Starts the existing member and adds the others one at a time. Each is passed to {@code
+     * running} as soon as it starts.
      */
     public void scaleUp(Consumer<ConfigurableApplicationContext> running) {
         var members = members();

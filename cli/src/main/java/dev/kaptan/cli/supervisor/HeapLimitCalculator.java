@@ -5,7 +5,10 @@ public final class HeapLimitCalculator {
 
     private static final long MINIMUM = 512L << 20;
 
-    /** The upper bound; with a larger heap, a full serial collection exceeds client timeouts. */
+    /**
+     * The largest default heap limit. With more, a full serial GC pause would exceed client
+     * timeouts.
+     */
     private static final long MAXIMUM = 8L << 30;
 
     private static final long SERVICES = 320L << 20;
@@ -13,10 +16,10 @@ public final class HeapLimitCalculator {
     private HeapLimitCalculator() {}
 
     /**
-     * Returns a quarter of the memory, within bounds, and at least what the existing store needs.
+     * Returns the heap limit in bytes: a quarter of the memory, clamped to fixed bounds, but at
+     * least what the existing store needs.
      *
      * @param memoryBytes the host's memory, or the limit of the container that Kaptan runs in
-     * @return the limit in bytes
      */
     static long of(long memoryBytes, long storeBytes) {
         return Math.max(Math.clamp(memoryBytes / 4, MINIMUM, MAXIMUM), neededFor(storeBytes));

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * The file that records a pause. It outlives a crash, so that the next start unpauses the
+ * The file that marks a cluster as paused. It survives a crash, so that the next start unpauses the
  * containers.
  */
 public record PauseMarker(DataDirectoryLayout layout) {
@@ -15,7 +15,10 @@ public record PauseMarker(DataDirectoryLayout layout) {
         return Files.exists(layout.paused());
     }
 
-    /** Returns whether the marker names this process, or is empty as in earlier builds. */
+    /**
+     * Returns whether the marker file contains this process's pid. An empty file, as earlier builds
+     * wrote, matches any process.
+     */
     public boolean isPaused(ProcessHandle process) {
         try {
             var pid = Files.readString(layout.paused());

@@ -12,7 +12,7 @@ public record RestartHistory(int count, String lastTime, String lastReason) {
 
     public static final RestartHistory NONE = new RestartHistory(0, "", "");
 
-    /** Returns the line of {@code kaptan status}; empty if there was no restart. */
+    /** Returns the restart summary for {@code kaptan status}; empty if there was no restart. */
     public Optional<String> describe() {
         return count == 0
                 ? Optional.empty()

@@ -4,7 +4,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 
 import java.nio.file.Path;
 
-/** Reports the steps of a start, which {@code kaptan up} shows while it waits. */
+/** Reports startup progress, which {@code kaptan up} shows while it waits. */
 public record StartupProgressReporter(Path dataDirectory) {
 
     public void report(String step) {

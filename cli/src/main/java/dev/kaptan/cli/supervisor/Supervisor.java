@@ -34,7 +34,7 @@ final class Supervisor {
             Duration maxBackoff,
             Duration stableAfter) {
 
-        /** The period and threshold match kubeadm's liveness probes. */
+        /** The default timing, whose period and threshold match kubeadm's liveness probes. */
         static final Timing DEFAULT =
                 new Timing(
                         Duration.ofSeconds(10),
@@ -106,7 +106,10 @@ final class Supervisor {
         }
     }
 
-    /** Signals the child to stop and prevents restarts. The liveness check still applies to it. */
+    /**
+     * Signals the child to stop and prevents restarts. A child that hangs still fails its liveness
+     * check and is killed.
+     */
     synchronized void stop() {
         stopRequested.countDown();
         if (child != null) {
@@ -159,8 +162,8 @@ final class Supervisor {
     }
 
     /**
-     * Waits for the child's exit and checks its heartbeats. Counts periods, not clock time, so that
-     * a host suspend is no failure.
+     * Waits for the child to exit, and kills it if its heartbeats stop. Counts missed periods
+     * rather than elapsed time, so that suspending the host does not kill it.
      */
     private ChildExit watch(Process process) throws InterruptedException {
         long lastBeat = 0;

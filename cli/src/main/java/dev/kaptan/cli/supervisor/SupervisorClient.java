@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The requests that commands and the cluster's JVM send to the supervisor. */
+/** A client through which commands and the cluster's JVM send requests to the supervisor. */
 public record SupervisorClient(DataDirectoryLayout layout) {
 
     /** The supervisor's view of its cluster. */
@@ -47,7 +47,7 @@ public record SupervisorClient(DataDirectoryLayout layout) {
         return call(_ -> {}, "stop") != null;
     }
 
-    /** Reports a startup step. Like all reports, it is dropped if there is no supervisor. */
+    /** Reports a startup step. Does nothing if no supervisor is running. */
     public void reportProgress(String step) {
         call(_ -> {}, "progress", step);
     }

@@ -17,7 +17,10 @@ public final class SupervisorHeartbeatSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SupervisorHeartbeatSender.class);
 
-    /** A process that spends a larger share of its time in garbage collection is thrashing. */
+    /**
+     * The process is unhealthy if it spends more than this fraction of its time in garbage
+     * collection.
+     */
     private static final double MAX_GC_SHARE = 0.9;
 
     private final LongSupplier gcMillis;
@@ -44,10 +47,7 @@ public final class SupervisorHeartbeatSender implements AutoCloseable {
         void close();
     }
 
-    /**
-     * Registers a probe that must return true for the process to be healthy, until the registration
-     * is closed.
-     */
+    /** Registers a health check. Heartbeats are sent only while it returns true. */
     public Registration registerProbe(BooleanSupplier check) {
         probe = check;
         return () -> probe = () -> true;

@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The process that {@code kaptan up}, {@code join} and {@code store} start. It claims the data
+ * The process that {@code kaptan up}, {@code join} and {@code store} start. It locks the data
  * directory, then runs the cluster's JVM under a {@link Supervisor}.
  *
  * @param command the hidden CLI command that the cluster's JVM runs
- * @param flags in the form {@code --name=value}; only the first start gets them, and saves them
+ * @param flags in the form {@code --name=value}; restarts omit them and use the saved options
  * @param jvm the cluster's command line up to and including its main class
  * @param foreground whether the cluster logs to this process's terminal
  */
@@ -43,7 +43,7 @@ public record SupervisorMain(
     public static final String LISTENING = "supervisor: listening";
 
     /**
-     * Exits with the code of the cluster's last process.
+     * Runs the supervisor, and exits with the last exit code of the cluster's JVM.
      *
      * @param args {@code DATA-DIR COMMAND [FLAG=VALUE]... -- JAVA [OPTION]... MAIN-CLASS}
      */
@@ -127,7 +127,8 @@ public record SupervisorMain(
     }
 
     /**
-     * Builds the child for a restart; invalid saved options fail the restart, not the supervisor.
+     * Builds the command that restarts the child. Reports invalid saved options as an IOException,
+     * so that the supervisor keeps running.
      */
     private ProcessBuilder childForRestart() throws IOException {
         try {

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The supervisor's state of its cluster. Handles the requests of {@link SupervisorClient}. */
+/**
+ * Holds the cluster status that the supervisor knows, and handles the requests of {@link
+ * SupervisorClient}.
+ */
 final class SupervisorState implements ControlServer.Handler {
 
     private static final int MAX_STEPS = 10_000;
@@ -55,8 +58,8 @@ final class SupervisorState implements ControlServer.Handler {
     }
 
     /**
-     * Streams progress until the cluster is ready, outside the lock so that a slow client blocks no
-     * other.
+     * Streams progress messages until the cluster is ready. Sends them outside the lock, so that a
+     * slow client does not block others.
      */
     private List<String> awaitReady(Consumer<String> progress) throws InterruptedException {
         for (int sent = 0; ; sent++) {
@@ -95,7 +98,7 @@ final class SupervisorState implements ControlServer.Handler {
         return heartbeats;
     }
 
-    /** Forgets the child that exited, and returns whether it was ready. */
+    /** Resets the state after the child exits, and returns whether the child had become ready. */
     synchronized boolean childExited() {
         boolean wasReady = ready != null;
         ready = null;

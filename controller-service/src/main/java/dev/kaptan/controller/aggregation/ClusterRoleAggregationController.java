@@ -14,7 +14,9 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.util.Map;
 
-/** Reconciles aggregated ClusterRoles. A change to any ClusterRole enqueues all of them. */
+/**
+ * Reconciles aggregated ClusterRoles. A change to any ClusterRole enqueues every aggregated one.
+ */
 public final class ClusterRoleAggregationController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 

@@ -30,7 +30,7 @@ public final class AttachDetachController implements ControlLoop {
     private final AttachmentExecutor executor;
     private final Controller<String> controller;
 
-    /** The time since which each attachment has been unneeded, by name. */
+    /** When each VolumeAttachment became unneeded, by name. */
     private final Map<String, Instant> unneededSince = new ConcurrentHashMap<>();
 
     public AttachDetachController(ControllerContext shared) {

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Executes the steps of a volume's plan.
+ * Executes the steps of a volume's attachment plan.
  *
- * <p>The write order prevents a race with the node: a node marks a volume in use before it checks
- * that the volume is attached, and the controller marks it detached before it checks whether the
- * node uses it. At least one always sees the other's write.
+ * <p>The write order prevents detaching a volume that a node is about to mount. The node marks a
+ * volume in use before checking that it is attached. The controller marks it detached before
+ * checking that it is unused. So at least one of them sees the other's write.
  */
 final class AttachmentExecutor {
     private final KubernetesClient client;
@@ -35,7 +35,7 @@ final class AttachmentExecutor {
         this.events = events;
     }
 
-    /** Returns false if the step must be retried later. */
+    /** Executes a step. Returns false if it must be retried later. */
     boolean execute(PersistentVolume volume, AttachmentStep step) throws InterruptedException {
         switch (step) {
             case AttachmentStep.Attach(var node) -> attach(volume, node);

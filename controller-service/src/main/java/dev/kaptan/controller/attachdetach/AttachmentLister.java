@@ -28,7 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Looks up volumes, and the objects that their attachment depends on, in indexed informer caches.
+ * Looks up PersistentVolumes and their claims, Pods, Nodes and VolumeAttachments in informer
+ * caches.
  */
 final class AttachmentLister {
     private static final String OF_VOLUME = "volume";
@@ -62,7 +63,7 @@ final class AttachmentLister {
                         .store();
     }
 
-    /** Returns an empty string if the attachment does not reference a PersistentVolume. */
+    /** Returns the name of the attachment's PersistentVolume, or an empty string if it has none. */
     static String volumeOf(VolumeAttachment attachment) {
         var name = attachment.getSpec().getSource().getPersistentVolumeName();
         return Objects.requireNonNullElse(name, "");
@@ -91,7 +92,7 @@ final class AttachmentLister {
     }
 
     /**
-     * Returns null if the volume was deleted or is not a CSI volume.
+     * Returns a volume's attachment state, or null if it was deleted or is not a CSI volume.
      *
      * @param idle returns how long an attachment has been unneeded
      */

@@ -113,8 +113,8 @@ final class AttachmentPlanner {
     }
 
     /**
-     * Returns the Multi-Attach message. It may name other Pods, because they are in the same
-     * namespace.
+     * Returns the Multi-Attach error message. Naming the other Pods leaks nothing, because all
+     * users of a claim share a namespace.
      */
     private String multiAttachReason(String node) {
         var others =

@@ -8,17 +8,17 @@ import java.util.List;
 /** One action of an attachment plan. */
 sealed interface AttachmentStep {
 
-    /** Creates a VolumeAttachment for the driver's attacher. */
+    /** Creates a VolumeAttachment, which the CSI driver's external-attacher acts on. */
     record Attach(String node) implements AttachmentStep {}
 
     /** Marks the volume attached in the Node's status, and records an Event on its Pods. */
     record MarkAttached(String node, List<Pod> users) implements AttachmentStep {}
 
     /**
-     * Requests that the attacher detach the volume.
+     * Deletes the VolumeAttachment, so that the external-attacher detaches the volume.
      *
-     * @param forced whether to ignore that the node reports it in use, because the node is out of
-     *     service or not ready
+     * @param forced whether to detach even though the node, which is out of service or not ready,
+     *     reports the volume in use
      */
     record Detach(VolumeAttachment attachment, boolean forced) implements AttachmentStep {}
 

@@ -70,7 +70,7 @@ record VolumeAttachState(
                         .anyMatch(each -> each.getName().equals(name()));
     }
 
-    /** Returns the status; an empty one for a manually created Node without status. */
+    /** Returns the Node's status, or an empty status if it has none. */
     static NodeStatus status(Node node) {
         return node.getStatus() == null ? new NodeStatus() : node.getStatus();
     }

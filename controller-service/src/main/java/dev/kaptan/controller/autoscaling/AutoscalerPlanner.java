@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes a workload's desired replicas, like upstream's {@code reconcileAutoscaler}. Only the
- * metric source, which is an argument, does I/O.
+ * Computes a workload's desired replicas, like upstream's {@code reconcileAutoscaler}. Does no I/O
+ * except through the given {@link MetricsClient}.
  */
 final class AutoscalerPlanner {
     private static final String ABLE = "AbleToScale";
@@ -29,7 +29,10 @@ final class AutoscalerPlanner {
     private final ScaleTarget target;
     private final WallAndMonotonicTime now;
 
-    /** The conditions by type, in the order in which they are first set, as upstream. */
+    /**
+     * The conditions by type. Insertion order is kept, so that the status lists them as upstream
+     * does.
+     */
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     private final List<WarningEvent> warnings = new ArrayList<>();
@@ -47,7 +50,9 @@ final class AutoscalerPlanner {
     }
 
     /**
-     * @param history null on the first sync
+     * Computes the scaling decision for one sync.
+     *
+     * @param history the autoscaler's past recommendations and scale events; null on the first sync
      */
     static ScalingDecision plan(
             HorizontalPodAutoscalerSpec spec,
@@ -63,10 +68,7 @@ final class AutoscalerPlanner {
         return new AutoscalerPlanner(spec, target, known, now).plan(namespace, source);
     }
 
-    /**
-     * Returns whether a replica count is between the minimum and maximum, where only the metrics
-     * decide.
-     */
+    /** Returns whether a replica count is between minReplicas and maxReplicas. */
     static boolean isWithinLimits(HorizontalPodAutoscalerSpec spec, int replicas) {
         return minReplicas(spec) <= replicas && replicas <= spec.getMaxReplicas();
     }
@@ -135,7 +137,7 @@ final class AutoscalerPlanner {
                 largest, new ScalingBehavior.ReplicaBounds(target.replicas(), min, max), statuses);
     }
 
-    /** The metric that upstream's API defaults to: 80% of the requested CPU. */
+    /** Returns upstream's default metric: a target of 80% CPU utilization. */
     private static MetricSpec defaultMetric() {
         return new MetricSpecBuilder()
                 .withType("Resource")
@@ -154,8 +156,8 @@ final class AutoscalerPlanner {
     }
 
     /**
-     * Keeps the replica count and reports the first metric failure. Scaling up needs one valid
-     * metric; scaling down needs all.
+     * Returns a decision that keeps the replica count and reports the first metric failure. Used if
+     * all metrics failed, or if some failed and the rest would scale down.
      */
     private ScalingDecision metricsFailed(
             ReplicaProposal.@Nullable Failed first, int failures, int metrics) {

@@ -18,6 +18,8 @@ final class AutoscalerStatusCalculator {
     private AutoscalerStatusCalculator() {}
 
     /**
+     * Returns the status that results from a scaling decision.
+     *
      * @param current the replica count that the sync observed
      */
     static HorizontalPodAutoscalerStatus after(

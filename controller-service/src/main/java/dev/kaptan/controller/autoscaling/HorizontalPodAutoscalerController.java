@@ -40,7 +40,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     private final AutoscalerOverlapDetector overlaps;
     private final Controller<ObjectKey> controller;
 
-    /** Keyed by UID, so that a recreated autoscaler starts with an empty history. */
+    /**
+     * The scaling history of each autoscaler, keyed by UID so that a recreated autoscaler starts
+     * empty.
+     */
     private final Map<String, ScalingHistory> histories = new ConcurrentHashMap<>();
 
     public HorizontalPodAutoscalerController(ControllerContext shared) {
@@ -131,8 +134,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     }
 
     /**
-     * Scales unless another autoscaler has the same target or Pods. As upstream, shared Pods do not
-     * prevent enforcing the replica limits.
+     * Scales the target, unless another autoscaler has the same target or selects the same Pods. As
+     * upstream, minReplicas and maxReplicas are enforced even if Pods are shared.
      */
     private ReconcileResult reconcileUnlessAmbiguous(
             HorizontalPodAutoscaler autoscaler, Scale scale, ScaleTarget target)
@@ -205,9 +208,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                 replicas == null ? 0 : replicas, present == null ? 0 : present, selector, selected);
     }
 
-    /**
-     * @throws RuntimeException if the scale update fails, in which case the history is not updated
-     */
+    /** Updates the target's scale. On failure, reports the error in the status and rethrows it. */
     private void rescale(HorizontalPodAutoscaler autoscaler, Scale scale, ScalingDecision decision)
             throws InterruptedException {
         scale.getSpec().setReplicas(decision.replicas());
@@ -244,7 +245,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         }
     }
 
-    /** Ignores status updates, which the controller writes itself. */
+    /**
+     * Enqueues an autoscaler when its spec changes, but not on this controller's own status
+     * updates.
+     */
     private final class SpecChangeHandler implements InformerEventHandler<HorizontalPodAutoscaler> {
         @Override
         public void added(HorizontalPodAutoscaler autoscaler) {

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Formats metric selectors for messages, in upstream's form, and for queries. */
+/** Formats metric label selectors for status messages and for metrics API queries. */
 final class MetricSelectorFormat {
 
     private MetricSelectorFormat() {}
 
-    /** Formats the selector as Go prints it, which upstream uses in metric names. */
+    /** Formats the selector as Go prints it, to match the metric names in upstream's messages. */
     static String toGoString(@Nullable LabelSelector selector) {
         if (selector == null) {
             return "nil";

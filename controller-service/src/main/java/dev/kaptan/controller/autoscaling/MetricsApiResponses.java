@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** The list responses of the three metrics APIs, with only the fields that the autoscaler reads. */
+/**
+ * The list responses of the resource, custom and external metrics APIs, with only the fields that
+ * the autoscaler reads.
+ */
 final class MetricsApiResponses {
     private MetricsApiResponses() {}
 

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/** A blocking client for the three metrics APIs. Values are in milli-units. */
+/**
+ * A blocking client for the resource, custom and external metrics APIs. Values are in milli-units.
+ */
 interface MetricsClient {
 
     /**

@@ -5,13 +5,16 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Converts quantities to and from whole milli-units, in which upstream's autoscaler calculates. */
+/**
+ * Converts quantities to and from integer milli-units, which upstream's autoscaler uses for its
+ * calculations.
+ */
 final class MilliQuantities {
     private static final String[] UNITS = {"m", "", "k", "M", "G", "T", "P", "E"};
 
     private MilliQuantities() {}
 
-    /** Rounds up, like upstream's {@code MilliValue}. */
+    /** Converts a quantity to milli-units, rounding up like upstream's {@code MilliValue}. */
     static long milli(Quantity quantity) {
         return quantity.getNumericalAmount()
                 .multiply(BigDecimal.valueOf(1000))

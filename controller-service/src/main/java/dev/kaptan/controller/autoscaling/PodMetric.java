@@ -12,7 +12,7 @@ import java.time.Instant;
  */
 record PodMetric(long milli, Instant at, Duration window) {
 
-    /** Creates a substitute for a Pod that has no sample. */
+    /** Creates an assumed sample for a Pod that has no metric. */
     static PodMetric assumed(long milli) {
         return new PodMetric(milli, Instant.EPOCH, Duration.ZERO);
     }

@@ -17,7 +17,7 @@ final class PodRequestsCalculator {
     private PodRequestsCalculator() {}
 
     /**
-     * Returns milli-units by Pod name.
+     * Returns each Pod's request for the resource in milli-units, by Pod name.
      *
      * @param container the only container to count; null for the whole Pod
      * @throws MetricException if a container has no request

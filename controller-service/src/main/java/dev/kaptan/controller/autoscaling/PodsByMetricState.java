@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * Pods grouped by how their metrics are used (upstream's {@code groupPods}).
  *
- * @param ready the number of Pods whose metrics count unchanged
+ * @param ready the number of ready Pods that have a metric
  * @param unready Pods that may still be warming up
  * @param missing Pods without a metric
  * @param ignored failed or terminating Pods

@@ -21,7 +21,7 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
 
     private static final int PERCENT = 100;
 
-    /** The ratio of usage to target, with the values for the status. */
+    /** The ratio of usage to target, plus the average and utilization to report in the status. */
     private record Usage(double ratio, long average, int utilization) {}
 
     private interface UsageFunction {
@@ -103,6 +103,9 @@ record ReplicaCalculator(ScaleTarget target, ScalingTolerance tolerance, Instant
     }
 
     /**
+     * Computes replicas, making conservative assumptions for unready Pods and Pods without a
+     * metric.
+     *
      * @param fallbackUsage the usage assumed for a Pod without a metric when scaling down
      */
     private ReplicaRecommendation withMissingPods(

@@ -16,9 +16,9 @@ sealed interface ReplicaProposal {
     /**
      * A metric that could not be evaluated.
      *
-     * @param reason the reason of the condition and the Event
-     * @param message their message
-     * @param context the prefix of the message in the summary of all metrics
+     * @param reason the reason for the condition and the Event
+     * @param message the message for the condition and the Event
+     * @param context prepended to the message in the FailedComputeMetricsReplicas Event
      */
     record Failed(String reason, String message, String context) implements ReplicaProposal {}
 }

@@ -68,7 +68,7 @@ final class RestMetricsClient implements MetricsClient {
         return samples;
     }
 
-    /** Returns the Pod's usage, or null if that of any container is unknown. */
+    /** Returns the Pod's total usage, or null if the usage of any container is unknown. */
     private static @Nullable Long podUsage(
             String namespace, PodUsage pod, String resource, @Nullable String container)
             throws MetricException {

@@ -16,6 +16,8 @@ final class ScaleClient {
     }
 
     /**
+     * Reads a workload's scale.
+     *
      * @throws RuntimeException with the reason, if the scale cannot be read
      */
     Scale get(String namespace, CrossVersionObjectReference target) throws InterruptedException {

@@ -26,7 +26,10 @@ sealed interface ScalingBehavior {
     LimitedReplicas limit(
             int desired, ReplicaBounds replicaBounds, ScalingHistory history, Instant now);
 
-    /** The behavior of an autoscaler without {@code behavior}, which differs from an empty one. */
+    /**
+     * Upstream's rules for an autoscaler whose {@code spec.behavior} is unset. They differ from the
+     * defaults of an empty {@code behavior}.
+     */
     record LegacyBehavior() implements ScalingBehavior {
         private static final int SCALE_UP_LIMIT_MINIMUM = 4;
 
@@ -61,7 +64,7 @@ sealed interface ScalingBehavior {
         }
     }
 
-    /** The behavior that the rules in {@code behavior} define. */
+    /** The rules configured in an autoscaler's {@code spec.behavior}. */
     record ConfiguredBehavior(ScalingRules up, ScalingRules down) implements ScalingBehavior {
 
         @Override

@@ -13,7 +13,7 @@ import java.util.List;
  * @param reason why the count changes; null if it does not
  * @param metrics the metrics for the status; null to keep those of the last sync
  * @param failures warning Events about metrics
- * @param retry whether no decision could be made
+ * @param retry whether the sync must be retried because no replica count could be computed
  */
 record ScalingDecision(
         int replicas,

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An autoscaler's past recommendations and scale events. Entries are dropped once they are older
- * than any window.
+ * An autoscaler's past recommendations and scale events. Entries are dropped once they are too old
+ * for any stabilization window or policy period.
  */
 record ScalingHistory(
         List<TimestampedReplicas> recommendations, List<TimestampedReplicas> changes) {

@@ -83,7 +83,10 @@ record ScalingRules(Duration window, String selectPolicy, List<HPAScalingPolicy>
                 : start - policy.getValue();
     }
 
-    /** Returns each policy's replica limit, relative to the count at the start of its period. */
+    /**
+     * Returns the replica limit of each policy, computed from the replica count at the start of the
+     * policy's period.
+     */
     private IntStream sizes(
             int current, ScalingHistory history, Instant now, PolicyFunction policyFunction) {
         if (selectPolicy.equals("Disabled")) {

@@ -43,12 +43,10 @@ import java.util.List;
 public record ClusterSigningCa(
         X509Certificate certificate, PrivateKey key, Duration maxDuration, SecureRandom random) {
 
-    /** Allows for client clocks that are slightly behind. */
+    /** How far certificates are backdated, to allow for clock skew. */
     private static final Duration BACKDATE = Duration.ofMinutes(5);
 
-    /**
-     * Certificates shorter than this expire their full duration after signing, despite backdating.
-     */
+    /** Below this lifetime, backdating a certificate does not also move its expiry earlier. */
     private static final Duration SHORT_LIVED = Duration.ofHours(8);
 
     private static final Duration MIN_DURATION = Duration.ofMinutes(10);
@@ -123,7 +121,7 @@ public record ClusterSigningCa(
     }
 
     /**
-     * Signs a request without validating it, which is the caller's responsibility.
+     * Signs a request. The caller must have validated it.
      *
      * @param requested the requested validity, capped by the CA's maximum
      * @return the certificate as PEM

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest
 /** A controller that passes CertificateSigningRequests to a handler, one at a time. */
 final class CsrController implements ControlLoop {
 
-    /** Handles a request that is not being deleted. */
+    /** Handles a CertificateSigningRequest. Not called for one that is being deleted. */
     @FunctionalInterface
     interface CsrHandler {
         ReconcileResult handle(CertificateSigningRequest request);

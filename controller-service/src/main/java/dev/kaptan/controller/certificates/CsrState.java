@@ -54,7 +54,7 @@ record CsrState(CertificateSigningRequest request) {
                 && certificate().isEmpty();
     }
 
-    /** Returns the base64-encoded PEM; empty until the request is signed. */
+    /** Returns the issued certificate as base64-encoded PEM; empty until the request is signed. */
     private String certificate() {
         var status = request.getStatus();
         return status == null ? "" : Objects.requireNonNullElse(status.getCertificate(), "");
@@ -67,9 +67,9 @@ record CsrState(CertificateSigningRequest request) {
     }
 
     /**
-     * Returns when the request may be deleted, using upstream's deadlines: an hour after it was
-     * issued, denied or failed, a day after it was created or approved without progress, or when
-     * the certificate expires.
+     * Returns when the CSR may be deleted, using upstream's deadlines. That is an hour after it was
+     * issued, denied or failed, or when its certificate expires. A pending or approved but unsigned
+     * CSR is kept for a day.
      */
     @Nullable Instant cleanupTime() {
         boolean issued = !certificate().isEmpty();

@@ -28,7 +28,10 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
     static final String MESSAGE =
             "Auto approving kubelet serving certificate of a node for its own name and addresses.";
 
-    /** Names that Pods resolve to Services, whether or not the Service exists yet. */
+    /**
+     * Matches localhost and cluster DNS names of Services, which a node must never get a
+     * certificate for.
+     */
     private static final Pattern SERVICE = Pattern.compile("localhost|.+\\.svc(\\..+)?");
 
     boolean isForItself(CertificateSigningRequest request, CertificateRequest signed) {
@@ -69,8 +72,8 @@ record KubeletServingCsrPolicy(KubernetesClient client) {
     }
 
     /**
-     * Lists the names and addresses that others use. Called only when a node joins or renews, which
-     * is rare.
+     * Lists the names and addresses of other Nodes, Services and API servers. Needs no cache,
+     * because it runs only when a node joins or renews its certificate.
      */
     private Stream<String> namesInUse(String node) {
         var nodes =

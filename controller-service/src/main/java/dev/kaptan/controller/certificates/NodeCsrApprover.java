@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
  * Approves node client certificates if a SubjectAccessReview allows the requester, like upstream's
  * {@code sarapprove}. {@link KubeletServingCsrPolicy} decides on serving certificates.
  *
- * @param serving a client with a separate account, because upstream does not auto-approve serving
- *     certificates
+ * @param serving the client that approves serving certificates, which upstream's ServiceAccount
+ *     does not do
  */
 record NodeCsrApprover(KubernetesClient client, KubernetesClient serving) {
 

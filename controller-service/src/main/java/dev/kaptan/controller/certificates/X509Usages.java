@@ -54,7 +54,8 @@ record X509Usages(int keyUsageBits, List<KeyPurposeId> purposes) {
     }
 
     /**
-     * @param names the values of {@code spec.usages}
+     * Converts the values of a CSR's {@code spec.usages}.
+     *
      * @throws IllegalArgumentException naming the unknown values
      */
     static X509Usages of(List<String> names) {

@@ -19,14 +19,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Installs the CRDs of one API group that ship with the cluster. An existing CRD, of any release,
- * is left unchanged.
+ * Installs the CRDs of one API group that ship with Kaptan. An existing CRD is never changed,
+ * whatever its version.
  */
 public final class BundledCrdInstaller {
 
     /**
-     * With this field manager, a later {@code kubectl apply --server-side} of the upstream
-     * project's manifests causes no conflict.
+     * kubectl's field manager, so that users can later apply the upstream CRDs with {@code kubectl
+     * apply --server-side} without conflicts.
      */
     private static final String FIELD_MANAGER = "kubectl";
 
@@ -37,8 +37,10 @@ public final class BundledCrdInstaller {
     private final Function<String, CustomResourceDefinition> crdLoader;
 
     /**
-     * @param versions the versions in which the kinds may be served
-     * @param kinds their plural names
+     * Creates an installer for one API group.
+     *
+     * @param versions the API versions in which the resources may be served
+     * @param kinds the plural resource names
      * @param crdLoader loads the CRD for a plural name
      */
     public BundledCrdInstaller(
@@ -102,7 +104,9 @@ public final class BundledCrdInstaller {
                 .collect(Collectors.toSet());
     }
 
-    /** Reads the CRD {@code KIND.yaml} from the package of a class. */
+    /**
+     * Reads a CRD from the classpath resource {@code KIND.yaml} next to the class {@code owner}.
+     */
     public static CustomResourceDefinition read(
             Class<?> owner, String kind, KubernetesSerialization serialization) {
         try (InputStream in = owner.getResourceAsStream(kind + ".yaml")) {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /**
- * Detects that the system clock was changed or the host was suspended, because timers measure
- * elapsed time while runs are due at wall-clock times. Checks once a minute for all CronJobs.
+ * Detects, once a minute, that the system clock was changed or the host was suspended. Timers
+ * measure elapsed time, so after a jump they no longer match the CronJobs' schedules.
  */
 final class ClockJumpDetector implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reconciles CronJobs. Between runs, a CronJob costs only one timer entry. */
+/** Reconciles CronJobs. Each is requeued for its next run rather than polled. */
 public final class CronJobController implements ControlLoop {
     private static final int WORKERS = 4;
 
@@ -98,7 +98,7 @@ public final class CronJobController implements ControlLoop {
     }
 
     /**
-     * Returns the CronJob's Jobs, reading active ones that the informer cache lacks from the API
+     * Returns the CronJob's Jobs. Active Jobs missing from the informer cache are read from the API
      * server.
      */
     private List<Job> jobsOf(CronJob cronJob) {
@@ -153,7 +153,7 @@ public final class CronJobController implements ControlLoop {
         }
     }
 
-    /** Creates the Job; returns null if a Job with another owner has the name. */
+    /** Creates the Job. Returns null if a Job of that name exists and has another owner. */
     private @Nullable Job create(CronJob cronJob, Job job) {
         try {
             var created = context.client().resource(job).create();

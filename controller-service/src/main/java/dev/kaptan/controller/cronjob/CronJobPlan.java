@@ -13,8 +13,8 @@ import java.util.List;
  * The actions for one sync of a CronJob.
  *
  * @param delete the Jobs that are replaced or exceed the history limits
- * @param run the scheduled time for which a Job is then created, or null
- * @param status the status, without the new Job
+ * @param run the scheduled time of the Job to create after the deletions, or null
+ * @param status the status to write, not yet including the new Job
  * @param events the Events to record
  * @param requeueAfter the time until the next run, or null if there is none
  */

@@ -30,7 +30,7 @@ final class CronJobPlanner {
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /** This many missed runs cause a warning, because the clock may be wrong. */
+    /** The number of missed runs above which a warning about clock skew is recorded. */
     private static final int MAX_MISSED_RUNS = 100;
 
     private final CronJob cronJob;
@@ -156,7 +156,10 @@ final class CronJobPlanner {
         }
     }
 
-    /** Returns whether a run starts now. Of several missed runs, only the last one starts. */
+    /**
+     * Returns whether to start the latest due run, given the starting deadline and the concurrency
+     * policy.
+     */
     private boolean shouldStart(CronSchedule schedule, Instant start, Instant run, List<Job> jobs) {
         Long deadline = spec.getStartingDeadlineSeconds();
         if (deadline != null && ApiTimestamps.plusSecondsCapped(run, deadline).isBefore(now)) {

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 public final class DaemonSetController implements ControlLoop {
     private static final int WORKERS = 4;
 
-    /** Upstream's BurstReplicas. */
+    /** The maximum number of Pods created per sync (upstream's BurstReplicas). */
     private static final int BURST = 250;
 
     private final ControllerContext context;

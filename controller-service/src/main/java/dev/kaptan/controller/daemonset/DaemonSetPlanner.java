@@ -14,7 +14,7 @@ final class DaemonSetPlanner {
         this.state = state;
     }
 
-    /** Ensures one Pod per Node first; a rollout proceeds only if that needs no changes. */
+    /** Plans one sync. A rolling update proceeds only if no Pods are missing or surplus. */
     static DaemonSetPlan plan(DaemonSetSnapshot state) {
         if (OwnerReferences.isTerminating(state.set())) {
             return new DaemonSetPlan.Builder().build();
@@ -76,7 +76,7 @@ final class DaemonSetPlanner {
     }
 
     /**
-     * An old Pod next to its replacement is deleted once it is unready or the replacement is
+     * Returns whether a surge update may delete the old Pod: it is unready, or its successor is
      * available.
      */
     private boolean canDeleteOld(Pod old, Pod successor) {

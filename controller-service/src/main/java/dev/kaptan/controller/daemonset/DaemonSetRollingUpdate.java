@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replaces Pods of older revisions, either in place within {@code maxUnavailable}, or next to the
- * old Pods within {@code maxSurge}.
+ * Replaces Pods of older revisions. With {@code maxSurge}, a Node's new Pod is created before the
+ * old one is deleted. Otherwise old Pods are deleted first, within {@code maxUnavailable}.
  */
 final class DaemonSetRollingUpdate {
     private final DaemonSetSnapshot state;
@@ -35,8 +35,8 @@ final class DaemonSetRollingUpdate {
     }
 
     /**
-     * Deletes old Pods within {@code maxUnavailable}; unavailable ones are deleted immediately and
-     * count against it.
+     * Deletes old Pods within {@code maxUnavailable}. Old Pods that are already unavailable are
+     * always deleted.
      */
     private void replace() {
         int unavailable = 0;
@@ -86,8 +86,8 @@ final class DaemonSetRollingUpdate {
     }
 
     /**
-     * Deletes old Pods on Nodes whose taint blocks a replacement, if they are unavailable or enough
-     * other Pods are available, as upstream does.
+     * Deletes old Pods on Nodes where a taint prevents a replacement. As upstream, an available Pod
+     * is deleted only if enough others are available.
      */
     private void deleteOldOnTaintedNodes() {
         var old =
@@ -107,7 +107,7 @@ final class DaemonSetRollingUpdate {
                 .forEach(draft.delete::add);
     }
 
-    /** Returns the Nodes with this eligibility that have Pods. */
+    /** Returns the Nodes that have the given eligibility and a Pod of this DaemonSet. */
     private List<String> nodes(NodeEligibility kind) {
         return state.pods().keySet().stream()
                 .filter(node -> state.nodes().get(node) == kind)

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A snapshot of a DaemonSet, the Nodes and its Pods.
+ * A snapshot of a DaemonSet, its Pods and the cluster's Nodes.
  *
  * @param nodes the eligibility of each Node, by name
  * @param pods its Pods by target Node, oldest first

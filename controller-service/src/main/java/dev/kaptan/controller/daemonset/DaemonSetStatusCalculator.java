@@ -50,7 +50,7 @@ final class DaemonSetStatusCalculator {
                 .build();
     }
 
-    /** Returns null for 0, because upstream omits these fields when they are 0. */
+    /** Converts 0 to null, because upstream omits zero counts from the status. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

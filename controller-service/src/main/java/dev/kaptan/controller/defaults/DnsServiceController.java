@@ -27,7 +27,9 @@ public final class DnsServiceController implements ControlLoop {
     private final Controller<ObjectKey> controller;
 
     /**
-     * @param address an IP within the Service CIDR
+     * Creates the controller.
+     *
+     * @param address the cluster IP for {@code kube-dns}, within the Service CIDR
      */
     public DnsServiceController(String address, ControllerContext shared) {
         var context = shared.of("kaptan-dns-service-controller");

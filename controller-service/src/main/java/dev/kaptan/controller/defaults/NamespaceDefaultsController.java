@@ -60,7 +60,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
         this.defaults = defaults;
         controller = context.controllers().controller(name, WORKERS, this::reconcile);
         namespaces = context.informers().of(Namespace.class);
-        // The selector limits the informer cache to one object per namespace.
+        // Watch by name, so that the informer caches only one object per namespace.
         objects =
                 context.informers()
                         .of(WatchedResource.of(type, "metadata.name=" + defaults.name()));

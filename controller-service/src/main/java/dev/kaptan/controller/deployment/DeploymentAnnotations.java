@@ -15,7 +15,7 @@ final class DeploymentAnnotations {
     static final String DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas";
     static final String MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
 
-    /** Upstream's limit on the length of the history annotation, in characters. */
+    /** Upstream's maximum length of the revision-history annotation, in characters. */
     private static final int MAX_HISTORY_LENGTH = 2000;
 
     private static final Set<String> NOT_COPIED =

@@ -39,10 +39,7 @@ final class DeploymentConditions {
         status.setConditions(kept);
     }
 
-    /**
-     * Sets a condition. One with the same status and reason is left unchanged, including its
-     * timestamps.
-     */
+    /** Sets a condition, unless it already has this status and reason. */
     void set(String type, String value, @Nullable String reason, @Nullable String message) {
         var current = find(type);
         boolean same =

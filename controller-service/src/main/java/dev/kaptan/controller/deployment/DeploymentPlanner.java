@@ -14,8 +14,7 @@ import java.util.List;
 /**
  * Decides the next steps for a Deployment. Reads only a snapshot, never the API.
  *
- * <p>A plan contains only what is safe on one snapshot; the resulting changes trigger the next
- * sync.
+ * <p>A plan advances the rollout by one step. Its writes trigger the next sync.
  */
 final class DeploymentPlanner {
     private final DeploymentSnapshot deploymentSnapshot;
@@ -28,7 +27,7 @@ final class DeploymentPlanner {
      * The actions for one sync.
      *
      * @param steps the steps in order; empty if the Deployment is in its desired state
-     * @param requeueAfter the delay after which the plan changes through time alone, or null
+     * @param requeueAfter the time until the progress deadline, or null
      */
     record DeploymentPlan(List<DeploymentStep> steps, @Nullable Duration requeueAfter) {
         DeploymentPlan {
@@ -61,7 +60,8 @@ final class DeploymentPlanner {
             var refreshed = NewReplicaSetFactory.refresh(deploymentSnapshot, newest);
             return refreshed == null ? List.of() : List.of(new DeploymentStep.Update(refreshed));
         }
-        // The Recreate strategy creates the new ReplicaSet itself, once the last old Pod is gone.
+        // Create the new ReplicaSet only for an unpaused rolling update. The Recreate strategy
+        // creates it later, once all old Pods are gone.
         return deploymentSnapshot.paused()
                         || !RolloutBounds.isRolling(deploymentSnapshot.deployment().getSpec())
                 ? List.of()
@@ -89,8 +89,8 @@ final class DeploymentPlanner {
     }
 
     /**
-     * Completes the plan with the revision and status updates; the status shows the state before
-     * the steps.
+     * Adds the revision and status updates to the plan. The status counts do not yet reflect the
+     * planned steps.
      */
     private DeploymentPlan finish(List<DeploymentStep> steps, boolean conditions) {
         var before = DeploymentStatusCalculator.currentStatus(deploymentSnapshot);

@@ -37,8 +37,8 @@ record DeploymentSnapshot(
     }
 
     /**
-     * Builds a snapshot. {@code newest} is the oldest owned ReplicaSet whose template matches the
-     * Deployment's.
+     * Builds a snapshot. If several ReplicaSets match the Deployment's template, the oldest of them
+     * becomes the current one ({@code newest}).
      */
     static DeploymentSnapshot of(
             Deployment deployment, List<ReplicaSet> owned, List<Pod> pods, Instant now) {

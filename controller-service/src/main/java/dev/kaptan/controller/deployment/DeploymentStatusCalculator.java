@@ -76,12 +76,11 @@ final class DeploymentStatusCalculator {
                 .sum();
     }
 
-    /** Returns whether writing the second status would change the first. */
+    /** Returns whether the statuses differ, treating absent counts as zero. */
     static boolean differ(DeploymentStatus before, DeploymentStatus after) {
         return !normalized(before).equals(normalized(after));
     }
 
-    /** Returns the fields to compare, treating absent as zero. */
     private static List<Object> normalized(DeploymentStatus status) {
         return List.of(
                 status.getObservedGeneration() == null ? 0L : status.getObservedGeneration(),

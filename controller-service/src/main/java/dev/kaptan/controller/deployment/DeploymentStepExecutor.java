@@ -64,8 +64,8 @@ final class DeploymentStepExecutor {
     }
 
     /**
-     * Returns true if the ReplicaSet already exists and the informer cache is only behind; false
-     * for a name collision.
+     * Handles an AlreadyExists error. Returns true if the existing ReplicaSet is the one that this
+     * Deployment wants; if it is not, increments the collision count.
      */
     private boolean alreadyCreated(ReplicaSet set) {
         var existing = client.resource(set).get();

@@ -65,8 +65,8 @@ final class NewReplicaSetFactory {
     }
 
     /**
-     * Returns the newest ReplicaSet with the Deployment's changes applied, or null if nothing
-     * changed.
+     * Returns the newest ReplicaSet with its annotations and minReadySeconds updated from the
+     * Deployment, or null if they are current.
      */
     static @Nullable ReplicaSet refresh(DeploymentSnapshot deploymentSnapshot, ReplicaSet newest) {
         var before = DeploymentAnnotations.of(newest);

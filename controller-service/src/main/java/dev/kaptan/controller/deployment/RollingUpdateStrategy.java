@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The RollingUpdate strategy: replaces old Pods with new ones within maxSurge and maxUnavailable.
- * Each sync scales either up or down, and the next step waits until the informer cache shows it.
+ * Each sync scales either the new ReplicaSet up or the old ones down.
  */
 final class RollingUpdateStrategy {
     private final DeploymentSnapshot deploymentSnapshot;
@@ -40,8 +40,8 @@ final class RollingUpdateStrategy {
     }
 
     /**
-     * Scales down the old ReplicaSets once all have observed their spec, because a stale available
-     * count could remove too many Pods.
+     * Scales down the old ReplicaSets. Waits until every ReplicaSet's status is up to date, because
+     * a stale available count could remove too many Pods.
      */
     private List<DeploymentStep> scaleOlder() {
         if (!deploymentSnapshot.all().stream().allMatch(DeploymentSnapshot::isObserved)) {

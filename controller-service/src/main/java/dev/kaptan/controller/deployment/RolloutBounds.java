@@ -8,10 +8,10 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a rollout may go above and below the desired replica count, in Pods.
+ * How many Pods a rollout may have above and below the desired replica count.
  *
- * @param surge the resolved maxSurge
- * @param unavailable the resolved maxUnavailable
+ * @param surge maxSurge as a number of Pods
+ * @param unavailable maxUnavailable as a number of Pods
  */
 record RolloutBounds(int surge, int unavailable) {
     static final String ROLLING = "RollingUpdate";

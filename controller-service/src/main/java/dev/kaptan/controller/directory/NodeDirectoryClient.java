@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * A client for the volume and snapshot directories on nodes. It calls the node agents through
- * {@code nodes/proxy}, so that controllers need no direct connection to nodes. All calls are
- * idempotent.
+ * A client for the volume and snapshot directories on nodes. It calls the node agents through the
+ * API server's {@code nodes/proxy} subresource, so controllers need no direct connection to nodes.
+ * All calls are idempotent.
  */
 public final class NodeDirectoryClient {
 
@@ -48,14 +48,15 @@ public final class NodeDirectoryClient {
     }
 
     /**
-     * Like {@link #create}, populated from a source.
+     * Like {@link #create}, but copies the contents of a snapshot or another volume.
      *
-     * @return null while copying is in progress; call again
+     * @return the directory's path, or null while the copy is in progress and the call must be
+     *     repeated
      */
     public @Nullable String populate(NodeDirectoryRef volume, DataSource dataSource)
             throws InterruptedException {
-        // Use a separate URL, because older agents would ignore the source and create an empty
-        // directory.
+        // Use the /content path: on the plain path, older agents would ignore the source and create
+        // an empty directory.
         var from = dataSource.snapshot() ? "/content?snapshot=" : "/content?volume=";
         var response = send("PUT", VOLUMES, volume, from + dataSource.directory().name());
         return isReady(response, volume) ? String.valueOf(response.get("path")) : null;
@@ -82,8 +83,8 @@ public final class NodeDirectoryClient {
     }
 
     /**
-     * Returns whether a complete snapshot exists. Does not use GET, because permission to GET a
-     * node's proxy also allows running commands in its containers.
+     * Returns whether a complete snapshot exists. Uses PUT, because GET permission on {@code
+     * nodes/proxy} would also allow running commands in the node's containers.
      */
     public boolean hasSnapshot(NodeDirectoryRef snapshot) throws InterruptedException {
         return isReady(send("PUT", SNAPSHOTS, snapshot, ""), snapshot);
@@ -94,10 +95,7 @@ public final class NodeDirectoryClient {
         var response = send("DELETE", SNAPSHOTS, snapshot, "");
     }
 
-    /**
-     * Returns the {@code ready} field; fails if it is absent, as from an agent that cannot copy
-     * volumes.
-     */
+    /** Returns the response's {@code ready} field. Fails if an older agent omitted it. */
     private static boolean isReady(Map<?, ?> response, NodeDirectoryRef directory) {
         if (response.get("ready") instanceof Boolean ready) {
             return ready;

@@ -20,7 +20,9 @@ public record NodeDirectoryRef(String node, String name) {
     }
 
     /**
-     * @throws IllegalArgumentException if the text is not a valid handle
+     * Parses a volume or snapshot handle.
+     *
+     * @throws IllegalArgumentException if it is not of the form {@code NODE/NAME}
      */
     public static NodeDirectoryRef parse(@Nullable String text) {
         var parts = WHOLE.matcher(text == null ? "" : text);

@@ -9,16 +9,14 @@ public final class PerNodeConcurrencyLimiter {
     private final int maxPerNode;
     private final Map<String, Semaphore> nodes = new ConcurrentHashMap<>();
 
-    /**
-     * @param maxPerNode the maximum number of concurrent calls to one node
-     */
+    /** Creates a limiter that allows {@code maxPerNode} concurrent calls to each node. */
     public PerNodeConcurrencyLimiter(int maxPerNode) {
         this.maxPerNode = maxPerNode;
     }
 
     /**
-     * Returns false if the node's limit is reached; otherwise the caller must call {@link
-     * #release}.
+     * Reserves a call to the node, which the caller must {@link #release}. Returns false if the
+     * node's limit is reached.
      */
     public boolean tryAcquire(String node) {
         return nodes.computeIfAbsent(node, absent -> new Semaphore(maxPerNode)).tryAcquire();

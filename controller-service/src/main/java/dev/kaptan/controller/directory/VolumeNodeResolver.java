@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds a volume's Node from the node affinity that its provisioner set. */
 public record VolumeNodeResolver(Store<Node> nodes) {
 
-    /** The label that volume node affinities use. */
+    /** The Node label that a volume's node affinity selects on. */
     public static final String HOSTNAME = "kubernetes.io/hostname";
 
     /** Returns the hostname by which volumes refer to the Node. */
@@ -20,8 +20,8 @@ public record VolumeNodeResolver(Store<Node> nodes) {
     }
 
     /**
-     * Returns the Node's name, or null if the volume is not tied to one. The Node may have been
-     * deleted.
+     * Returns the name of the volume's Node, or null if it is not tied to one. The Node may have
+     * been deleted.
      */
     public @Nullable String of(PersistentVolume volume) {
         var affinity = volume.getSpec().getNodeAffinity();

@@ -91,7 +91,7 @@ public final class DisruptionController implements ControlLoop {
                 && LabelSelectors.matches(spec.getSelector(), pod.getMetadata().getLabels());
     }
 
-    /** Filters Pod changes down to those that affect a budget. */
+    /** Enqueues a Pod's PodDisruptionBudgets, ignoring changes that cannot affect them. */
     private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {

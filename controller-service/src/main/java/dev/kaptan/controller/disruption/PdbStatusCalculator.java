@@ -27,10 +27,7 @@ import java.util.Objects;
  * Computes the status of a PodDisruptionBudget. Does no I/O except through its {@link ScaleFinder}.
  */
 final class PdbStatusCalculator {
-    /**
-     * How long an evicted Pod may take to get its deletion timestamp before it counts as healthy
-     * again.
-     */
+    /** How long an entry stays in {@code disruptedPods} if the evicted Pod is never deleted. */
     private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
     private final PodDisruptionBudget budget;
@@ -59,7 +56,7 @@ final class PdbStatusCalculator {
     /**
      * The computed status.
      *
-     * @param requeueAfter the delay until an evicted Pod that was not deleted counts again, or null
+     * @param requeueAfter the time until the next {@code disruptedPods} entry expires, or null
      */
     record Result(
             PodDisruptionBudgetStatus status,
@@ -150,7 +147,9 @@ final class PdbStatusCalculator {
         return byController.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Keeps the evicted Pods whose deletion is still pending. */
+    /**
+     * Updates {@code disruptedPods}, keeping only the evicted Pods whose deletion is still pending.
+     */
     private void updateDisruptedPods() {
         var status = budget.getStatus();
         Map<String, String> before =

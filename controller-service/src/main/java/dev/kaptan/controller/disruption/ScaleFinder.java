@@ -15,9 +15,9 @@ interface ScaleFinder {
     record ControllerScale(String uid, int replicas) {}
 
     /**
-     * Returns the scale of a Pod's controller, or null if it was deleted.
+     * Returns the scale of a Pod's controller, or null if the controller was deleted.
      *
-     * @throws NoScaleException if its kind has no scale subresource
+     * @throws NoScaleException if the controller's kind has no scale subresource
      */
     @Nullable ControllerScale of(String namespace, OwnerReference controller);
 
@@ -25,9 +25,7 @@ interface ScaleFinder {
     final class NoScaleException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /**
-         * @param resource for example {@code jobs.batch}
-         */
+        /** Creates the exception for a resource such as {@code jobs.batch}. */
         NoScaleException(String resource) {
             super(resource + " does not implement the scale subresource");
         }

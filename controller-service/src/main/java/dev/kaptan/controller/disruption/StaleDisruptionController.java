@@ -70,8 +70,8 @@ public final class StaleDisruptionController implements ControlLoop {
     }
 
     /**
-     * Returns the DisruptionTarget condition of an active Pod, unless the kubelet set it: the
-     * kubelet terminates Pods without deleting them.
+     * Returns an active Pod's DisruptionTarget condition, or null. Ignores a condition set by the
+     * kubelet, which terminates Pods without deleting them.
      */
     private static @Nullable PodCondition pendingDisruption(Pod pod) {
         var condition = PodStatusQueries.condition(pod, DisruptionTargetCondition.TYPE);

@@ -47,7 +47,10 @@ public record ApiResource(
         return path(namespace) + "/" + PathSegments.encode(name);
     }
 
-    /** Returns whether the garbage collector can list, watch and delete it. */
+    /**
+     * Returns whether this resource supports list, watch and delete, as garbage collection
+     * requires.
+     */
     public boolean isCollectable() {
         return verbs.containsAll(Set.of("list", "watch", "delete"));
     }

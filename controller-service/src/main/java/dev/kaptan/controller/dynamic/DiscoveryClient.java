@@ -28,7 +28,7 @@ public final class DiscoveryClient {
     }
 
     /**
-     * Returns all top-level resources, using two requests.
+     * Returns all resources except subresources, using aggregated discovery.
      *
      * @throws KubernetesClientException if the discovery documents cannot be read
      */
@@ -44,8 +44,8 @@ public final class DiscoveryClient {
     }
 
     /**
-     * Reads a discovery document and checks its kind, so that another response is not taken for an
-     * empty list.
+     * Reads an aggregated discovery document. Checks its kind, because any other response would
+     * parse as an empty list.
      */
     private DiscoveryDocument document(String path) throws InterruptedException {
         var document = client.read(path, DiscoveryDocument.ACCEPT, DiscoveryDocument.class);

@@ -72,7 +72,7 @@ record DiscoveryDocument(String kind, List<Group> items) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ResponseKind(String kind) {}
 
-    /** Returns an empty list for one that the document omits. */
+    /** Returns an immutable copy of the list, treating null as empty. */
     private static <T> List<T> listed(@Nullable List<T> list) {
         return list == null ? List.of() : List.copyOf(list);
     }

@@ -99,11 +99,11 @@ public final class DynamicClient {
     }
 
     /**
-     * Applies a merge patch through a read and an update, because upstream's roles allow few
-     * controllers to patch. Ignores NotFound.
+     * Applies a merge patch with a GET and a PUT, because upstream's controller roles rarely allow
+     * the patch verb. Ignores NotFound.
      *
      * @param subresource for example {@code /status}, or "" for the object itself
-     * @param patch causes a conflict if it has a stale resourceVersion
+     * @param patch the merge patch; a resourceVersion in it acts as a precondition
      */
     public void update(String path, String subresource, String patch) throws InterruptedException {
         var change = Json.parse(patch);
@@ -141,9 +141,7 @@ public final class DynamicClient {
         }
     }
 
-    /**
-     * Sends a request to any other endpoint, such as a node's proxy, and returns the response body.
-     */
+    /** Sends an arbitrary request, for example to a node's proxy, and returns the response body. */
     public String exchange(String method, String path, String body) throws InterruptedException {
         var request =
                 http().uri(url(path))
@@ -156,8 +154,8 @@ public final class DynamicClient {
     }
 
     /**
-     * Returns whether the API server rejected a write with a conflict. An error from a node has no
-     * {@code Status}.
+     * Returns whether the API server rejected a write with a conflict. A 409 proxied from a node
+     * has no {@code Status} body and does not count.
      */
     public static boolean isConflict(RuntimeException failure) {
         return failure instanceof KubernetesClientException response

@@ -21,14 +21,14 @@ import java.util.TreeMap;
 
 /** Computes the endpoint subsets of a Service. Reads only a snapshot, never the API. */
 final class EndpointsPlanner {
-    /** Upstream's maxCapacity; larger objects would burden every watcher. */
+    /** The maximum number of addresses in an Endpoints object (upstream's maxCapacity). */
     static final int MAX_CAPACITY = 1000;
 
     private EndpointsPlanner() {}
 
     /**
-     * Groups addresses by ports and sorts them, so that equal Services yield equal objects. Over
-     * capacity, not-ready addresses are dropped first.
+     * Returns the Pods' addresses grouped by ports, in a stable order. Above {@link #MAX_CAPACITY},
+     * not-ready addresses are dropped first.
      */
     static List<EndpointSubset> subsets(Service service, List<Pod> pods) {
         Map<String, Subset> byPorts = new TreeMap<>();

@@ -54,7 +54,7 @@ public final class EndpointSliceController implements ControlLoop {
 
     private ReconcileResult reconcile(ObjectKey key) {
         var service = services.store().get(key);
-        // The slices of a deleted Service are garbage collected through their owner reference.
+        // A deleted Service needs no cleanup here: the garbage collector deletes its slices.
         if (service == null
                 || OwnerReferences.isTerminating(service)
                 || !ServiceEndpointRules.selectsPods(service)) {

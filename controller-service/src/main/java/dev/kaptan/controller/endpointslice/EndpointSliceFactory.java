@@ -64,7 +64,7 @@ final class EndpointSliceFactory {
                 .build();
     }
 
-    /** Returns the slice with the ports and endpoints of another. */
+    /** Returns a copy of {@code slice} with the ports and endpoints of {@code content}. */
     EndpointSlice replace(EndpointSlice slice, EndpointSlice content) {
         return new EndpointSliceBuilder(update(slice, content.getEndpoints()))
                 .withPorts(content.getPorts())

@@ -76,8 +76,8 @@ public final class EndpointSliceMirroringController implements ControlLoop {
     }
 
     /**
-     * Skips Endpoints that are terminating, have the skip-mirror label or are leader election
-     * locks.
+     * Returns false for Endpoints that are terminating, have the skip-mirror label or are leader
+     * election locks.
      */
     private static boolean shouldMirror(Endpoints endpoints) {
         var labels = endpoints.getMetadata().getLabels();

@@ -80,7 +80,6 @@ final class EndpointSliceMirroringPlanner {
         return withContentOf(slice, desired).equals(slice);
     }
 
-    /** Returns a copy of a slice with the content of another. */
     private static EndpointSlice withContentOf(EndpointSlice slice, EndpointSlice content) {
         return new EndpointSliceBuilder(slice)
                 .editMetadata()

@@ -23,9 +23,9 @@ import java.util.function.Function;
 /**
  * Plans the EndpointSlices that publish a Service's Pods. Reads only a snapshot, never the API.
  *
- * <p>An endpoint stays in its slice if possible, because every changed slice is sent to every node.
- * New endpoints go into slices that are changing anyway, then into the fullest slice that can fit
- * them all.
+ * <p>It changes as few slices as possible, because each change is sent to every node. Existing
+ * endpoints stay in their slices. New endpoints first fill slices that are already changing, and
+ * then the fullest slice that has room for the rest.
  */
 final class EndpointSlicePlanner {
     /** Upstream's max-endpoints-per-slice. */
@@ -98,8 +98,8 @@ final class EndpointSlicePlanner {
     }
 
     /**
-     * Keeps one empty slice for a Service without endpoints, to distinguish it from one that is not
-     * synced yet.
+     * Keeps one empty slice for a Service without endpoints, so that clients can tell that the
+     * Service has been synced.
      */
     private void keepPlaceholder() {
         if (deleted.size() == 1 && isPlaceholder(deleted.getFirst())) {
@@ -161,7 +161,7 @@ final class EndpointSlicePlanner {
         changed.forEach((slice, endpoints) -> updated.add(template.update(slice, endpoints)));
     }
 
-    /** Moves as many endpoints as fit. */
+    /** Moves endpoints from {@code rest} to {@code endpoints} until the slice is full. */
     private static void move(List<Endpoint> rest, List<Endpoint> endpoints) {
         int capacity = Math.clamp(MAX_ENDPOINTS_PER_SLICE - endpoints.size(), 0, rest.size());
         var added = rest.subList(0, capacity);
@@ -179,8 +179,8 @@ final class EndpointSlicePlanner {
     }
 
     /**
-     * Returns the desired version of each endpoint that stays in the slice, and removes it from
-     * {@code missing}.
+     * Returns the slice's endpoints that are still desired, with their current content. Removes
+     * them from {@code missing}.
      */
     private static List<Endpoint> retainDesired(
             EndpointSlice slice, Map<String, Endpoint> missing) {

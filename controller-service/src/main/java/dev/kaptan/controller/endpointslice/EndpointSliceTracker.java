@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the resourceVersions of the slices that this controller last wrote. A Service is not
- * synced while the informer cache is behind them, because that would create duplicate slices.
+ * Tracks the resourceVersions of the EndpointSlices that this controller last wrote. A Service is
+ * not synced until the informer cache shows these writes, because a stale cache would cause
+ * duplicate slices.
  */
 final class EndpointSliceTracker {
     private static final long DELETED = -1;
@@ -27,7 +28,7 @@ final class EndpointSliceTracker {
         versions.put(ObjectKey.of(slice), DELETED);
     }
 
-    /** Called once the informer cache has observed the deletion. */
+    /** Stops tracking a slice once the informer cache has observed its deletion. */
     void forget(EndpointSlice slice) {
         versions.remove(ObjectKey.of(slice));
     }

@@ -28,6 +28,8 @@ final class ManagedEndpointSlices {
     private final EndpointSliceTracker writes = new EndpointSliceTracker();
 
     /**
+     * Creates a view of one controller's EndpointSlices.
+     *
      * @param manager the value of the label {@link EndpointSliceFactory#MANAGED_BY}
      * @param services the queue of Services to sync
      */
@@ -47,7 +49,9 @@ final class ManagedEndpointSlices {
         cache.handle(new SliceHandler());
     }
 
-    /** Returns the Service that a slice belongs to; null if another controller manages it. */
+    /**
+     * Returns the Service that a slice belongs to; null if another controller manages the slice.
+     */
     private @Nullable ObjectKey service(EndpointSlice slice) {
         var labels = slice.getMetadata().getLabels();
         if (labels == null || !manager.equals(labels.get(EndpointSliceFactory.MANAGED_BY))) {
@@ -57,7 +61,10 @@ final class ManagedEndpointSlices {
         return name == null ? null : new ObjectKey(slice.getMetadata().getNamespace(), name);
     }
 
-    /** Returns whether {@link #of} reflects all writes made for a Service. */
+    /**
+     * Returns whether the informer cache shows all of this controller's writes to the Service's
+     * slices.
+     */
     boolean isCacheCurrent(ObjectKey service) {
         return writes.isObservedIn(cache.store(), service);
     }

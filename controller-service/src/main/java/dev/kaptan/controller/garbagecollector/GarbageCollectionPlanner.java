@@ -57,8 +57,8 @@ final class GarbageCollectionPlanner {
         }
         boolean awaited = !ownersInState(live, owners, OwnerState.WAITING).isEmpty();
         if (awaited && !dependents.isEmpty()) {
-            // Clear blockOwnerDeletion if foreground deletions may form a cycle, which would
-            // deadlock.
+            // If a dependent is also in foreground deletion, ownership may be cyclic. Clear this
+            // object's blockOwnerDeletion flags to avoid a deadlock.
             boolean cycle = dependents.stream().anyMatch(OwnerGraphNode::isDeletingDependents);
             return new GarbageCollectionStep.Delete(
                     GarbageCollectionStep.PropagationPolicy.FOREGROUND,
@@ -72,7 +72,7 @@ final class GarbageCollectionPlanner {
         return live.owners().stream().filter(owner -> owners.get(owner.getUid()) == state).toList();
     }
 
-    /** Preserves the propagation policy of an earlier deletion, as indicated by the finalizers. */
+    /** Returns the propagation policy that the object's existing finalizers imply. */
     private static GarbageCollectionStep.PropagationPolicy policy(OwnerGraphNode live) {
         if (live.finalizers().contains(OwnerGraphNode.ORPHAN_FINALIZER)) {
             return GarbageCollectionStep.PropagationPolicy.ORPHAN;

@@ -9,7 +9,7 @@ sealed interface GarbageCollectionStep {
     /** Leaves the object unchanged. */
     record Keep() implements GarbageCollectionStep {}
 
-    /** Enqueues these dependents; the object is deleted once they are gone. */
+    /** Enqueues the dependents that block the object's foreground deletion. */
     record AwaitDependents(List<String> uids) implements GarbageCollectionStep {
         public AwaitDependents {
             uids = List.copyOf(uids);

@@ -67,8 +67,8 @@ final class GarbageCollector {
     }
 
     /**
-     * Returns the object from the graph, or from the API server if it is only referenced. Stale
-     * data is safe, because writes are conditional on its resourceVersion.
+     * Returns the object from the owner graph, or from the API server if no informer has seen it.
+     * Stale data is safe, because writes are conditional on the resourceVersion.
      */
     private @Nullable OwnerGraphNode cachedOrLive(ObjectIdentity id) throws InterruptedException {
         var cached = graph.find(id.uid());
@@ -90,7 +90,7 @@ final class GarbageCollector {
             try {
                 states.put(owner.getUid(), stateOf(id));
             } catch (InvalidNameException invalid) {
-                // As upstream, an owner that cannot be looked up is never treated as absent.
+                // As upstream, assume that an owner exists if it cannot be looked up.
                 states.put(owner.getUid(), OwnerState.SOLID);
                 warn(
                         graphNode.id(),

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The ownership graph by UID, as seen by the informers. Every change returns the UIDs that must be
- * processed again.
+ * The ownership graph by UID, as seen by the informers. Methods that modify it return the UIDs to
+ * requeue.
  *
  * <p>An owner that is referenced but not in the informer caches is <em>virtual</em>: only the API
  * server knows whether it exists.
@@ -25,7 +25,7 @@ final class OwnerGraph {
     private final Map<String, ObjectIdentity> virtual = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
-    /** Adds or updates an object. */
+    /** Adds or updates an object, and returns the UIDs to requeue. */
     Set<String> observe(OwnerGraphNode now) {
         lock.lock();
         try {
@@ -62,8 +62,8 @@ final class OwnerGraph {
     }
 
     /**
-     * Removes the object's old edges, and requeues any owner in foreground deletion that it stops
-     * blocking.
+     * Removes the object's outdated owner edges. Adds to {@code work} each owner whose foreground
+     * deletion is no longer blocked by it.
      */
     private void unlink(
             @Nullable OwnerGraphNode before, @Nullable OwnerGraphNode now, Set<String> work) {
@@ -131,7 +131,6 @@ final class OwnerGraph {
         }
     }
 
-    /** Returns the dependents of the object. */
     List<OwnerGraphNode> dependents(String uid) {
         lock.lock();
         try {

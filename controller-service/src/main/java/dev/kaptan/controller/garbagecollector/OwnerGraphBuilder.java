@@ -69,8 +69,8 @@ final class OwnerGraphBuilder {
     }
 
     /**
-     * Starts watching new resources and stops watching removed ones. Resources whose discovery
-     * failed are kept.
+     * Starts watching new resources and stops watching removed ones. Keeps watching resources whose
+     * discovery failed.
      */
     void syncMonitors(DiscoveryClient.DiscoveredResources found) {
         var gone = new HashSet<>(watched.keySet());

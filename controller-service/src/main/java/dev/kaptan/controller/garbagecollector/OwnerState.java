@@ -6,6 +6,6 @@ enum OwnerState {
     SOLID,
     /** The owner is being deleted in the foreground and is waiting for its dependents. */
     WAITING,
-    /** The owner does not exist, or another object has its name. */
+    /** The owner does not exist, or was recreated with another UID. */
     ABSENT
 }

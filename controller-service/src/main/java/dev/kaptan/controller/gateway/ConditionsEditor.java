@@ -21,8 +21,10 @@ final class ConditionsEditor {
     private final String now;
 
     /**
+     * Creates an editor for one object's conditions.
+     *
      * @param before the current conditions; null or empty for none
-     * @param generation the generation of the object that they describe
+     * @param generation the object's generation
      * @param now the current time in RFC 3339 format
      */
     ConditionsEditor(@Nullable List<Condition> before, Long generation, String now) {
@@ -31,7 +33,10 @@ final class ConditionsEditor {
         this.now = now;
     }
 
-    /** Sets the condition to True if there is no problem, and otherwise to False. */
+    /**
+     * Sets the condition to True if {@code problem} is null, and otherwise to False with the
+     * problem's reason.
+     */
     ConditionsEditor set(
             String type, String reason, String message, @Nullable GatewayProblem problem) {
         return problem == null

@@ -42,8 +42,8 @@ final class GatewayApiCrds {
     }
 
     /**
-     * Returns the stable and beta versions. ReferenceGrants are stored as v1beta1, so that the CRD
-     * of an older Gateway API release can replace this one.
+     * Returns the CRD's v1 and v1beta1 versions. ReferenceGrants are stored as v1beta1, so that
+     * users can still install the CRD from an older Gateway API release.
      */
     private static List<CustomResourceDefinitionVersion> versions(
             CustomResourceDefinitionVersion stable, String kind) {

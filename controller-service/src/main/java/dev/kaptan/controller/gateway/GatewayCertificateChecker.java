@@ -27,9 +27,7 @@ final class GatewayCertificateChecker {
     private final Runnable changed;
     private @Nullable Informer<Secret> secrets;
 
-    /**
-     * @param changed called on every change to a Secret
-     */
+    /** Creates a checker that calls {@code changed} whenever a Secret changes. */
     GatewayCertificateChecker(SharedInformers informers, Runnable changed) {
         this.informers = informers;
         this.changed = changed;

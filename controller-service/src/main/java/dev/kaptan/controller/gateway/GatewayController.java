@@ -49,11 +49,12 @@ public final class GatewayController implements ControlLoop {
     private static final Duration INITIAL_SYNC_RETRY = Duration.ofMillis(100);
 
     /**
-     * All changes share one queue key, because a route can affect several Gateways and vice versa.
+     * The work queue keys. All changes share the key ALL, because a route can affect several
+     * Gateways and vice versa.
      */
     private enum SyncKey {
         ALL,
-        /** Recreates the CRDs and the class after a deletion. */
+        /** Recreates the CRDs and the GatewayClass after one of them is deleted. */
         RESTORE
     }
 
@@ -118,7 +119,8 @@ public final class GatewayController implements ControlLoop {
         var known = gatewayInformers;
         if (known == null) {
             if (!crds.ensure()) {
-                // Retry with backoff, because a user may have set a CRD to not served.
+                // Retry with backoff rather than polling: a CRD edited to served: false never
+                // becomes ready.
                 return ReconcileResult.retry();
             }
             known =
@@ -277,7 +279,7 @@ public final class GatewayController implements ControlLoop {
                         || writeStatus(new GatewayBuilder(gateway).withStatus(status).build()));
     }
 
-    /** Creates or updates a Gateway's Service. */
+    /** Creates, updates or deletes a Gateway's Service. Returns false if the write failed. */
     private boolean ensureService(ResolvedGateway plan, @Nullable Service existing) {
         var desired = GatewayServiceFactory.desiredService(plan, existing);
         if (desired == null) {
@@ -293,7 +295,8 @@ public final class GatewayController implements ControlLoop {
     }
 
     /**
-     * Deletes the Service of a Gateway that this controller does not serve, or no longer serves.
+     * Deletes the Service that this controller created for a Gateway, if any. Returns false on
+     * failure.
      */
     private boolean deleteService(Gateway gateway) {
         var existing = services.store().get(GatewayServiceMetadata.keyOf(gateway));

@@ -26,7 +26,7 @@ final class GatewayServiceFactory {
     private GatewayServiceFactory() {}
 
     /**
-     * Returns the desired Service; null if no listener is served.
+     * Returns the desired Service for a Gateway, or null if it has no valid listener.
      *
      * @param existing the existing Service; null if there is none
      */
@@ -60,7 +60,7 @@ final class GatewayServiceFactory {
                 .build();
     }
 
-    /** Keeps the fields that the API server has set on an existing port. */
+    /** Returns the Service port for a number, reusing an existing port to keep its nodePort. */
     private static ServicePort port(int number, @Nullable Service existing) {
         return existing == null
                 ? named(number)
@@ -101,8 +101,8 @@ final class GatewayServiceFactory {
     }
 
     /**
-     * Returns the address assigned to the Service; null if there is none or it is no longer the
-     * requested one.
+     * Returns the Service's load balancer IP; null if it has none or the Gateway now requests
+     * another.
      */
     static @Nullable String assignedAddress(Gateway gateway, @Nullable Service service) {
         var status = service == null ? null : service.getStatus();

@@ -32,7 +32,9 @@ final class GatewayStatusCalculator {
     private final String now;
 
     /**
-     * @param certificates returns the problem with a certificate's Secret, if any
+     * Creates a calculator for one sync.
+     *
+     * @param certificates returns why a TLS Secret is invalid, or null
      * @param now the current time in RFC 3339 format
      */
     GatewayStatusCalculator(
@@ -42,8 +44,10 @@ final class GatewayStatusCalculator {
     }
 
     /**
+     * Computes the status of a Gateway.
+     *
      * @param address the address of the Gateway's Service
-     * @param unreachable why it has no address
+     * @param unreachable the problem to report if {@code address} is null
      * @param routes the number of attached routes, by listener name
      */
     GatewayStatus of(

@@ -24,11 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The computed status of a route.
+ * The computed {@code status.parents} of a route.
  *
  * @param others the entries of other controllers
  * @param before this controller's current entries
- * @param parents this controller's desired entries, one per reference to one of its Gateways
+ * @param parents this controller's desired entries, one for each parentRef to a Gateway that it
+ *     manages
  * @param listeners the listeners that accepted the route, by Gateway
  */
 record RouteStatusUpdate(
@@ -45,7 +46,9 @@ record RouteStatusUpdate(
     }
 
     /**
-     * @param gateways the Gateways of this controller
+     * Computes the status of a route.
+     *
+     * @param gateways the Gateways that this controller manages
      */
     static RouteStatusUpdate of(
             HTTPRoute route,
@@ -79,14 +82,16 @@ record RouteStatusUpdate(
         return new RouteStatusUpdate(parentStatuses(route, false), ours, parents, listeners);
     }
 
-    /** Compares only this controller's entries, because other controllers may reorder the list. */
+    /**
+     * Returns whether this controller's entries changed. Entries of other controllers are ignored.
+     */
     boolean hasChanged() {
         return !parents.equals(before);
     }
 
     /**
-     * Returns the status, or null if it has no parents: the client omits empty lists, but the API
-     * requires one.
+     * Returns the route's status, or null if it has no parents. The client would omit an empty
+     * {@code parents} list, which the API rejects.
      */
     @Nullable HTTPRouteStatus toStatus() {
         return others.isEmpty() && parents.isEmpty()

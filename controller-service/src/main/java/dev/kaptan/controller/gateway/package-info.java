@@ -1,6 +1,6 @@
 /**
- * Installs the Gateway API CRDs, assigns addresses to Gateways, and reports in conditions what is
- * served and why the rest is not. It does not proxy requests; each host's node agent does.
+ * Installs the Gateway API CRDs, assigns addresses to Gateways, and reports the status of Gateways
+ * and routes. It does not proxy requests; each host's node agent does.
  */
 @NullMarked
 package dev.kaptan.controller.gateway;

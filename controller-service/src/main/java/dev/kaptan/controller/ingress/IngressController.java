@@ -25,15 +25,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the IngressClass {@code kaptan} and, once there is an Ingress, the Service whose address
- * all Ingresses share.
+ * Creates the IngressClass {@code kaptan}. Once an Ingress exists, it also creates the Service
+ * whose address all Ingresses share.
  */
 public final class IngressController implements ControlLoop {
 
     private static final String CLASS = "kaptan";
     private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
-    /** The node agents serve the IngressClasses with this controller name. */
+    /** The controller name of the IngressClasses that Kaptan's node agents implement. */
     private static final String CONTROLLER = "kaptan.dev/ingress";
 
     private static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
@@ -100,7 +100,10 @@ public final class IngressController implements ControlLoop {
         return ReconcileResult.done();
     }
 
-    /** Creates the IngressClass if it is missing, as the default unless another class is. */
+    /**
+     * Creates the IngressClass if it is missing. Marks it as the default unless there already is
+     * one.
+     */
     private void ensureClass() {
         if (classes.store().get(CLASS_KEY) == null) {
             var created =

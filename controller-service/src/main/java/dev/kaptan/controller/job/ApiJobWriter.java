@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 final class ApiJobWriter implements JobWriter {
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
-    /** The HTTP status of a finalizer patch when the Pod was recreated with another UID. */
+    /** The HTTP status returned for a finalizer patch if the Pod was recreated with another UID. */
     private static final int UNPROCESSABLE = 422;
 
     private final ControllerContext context;

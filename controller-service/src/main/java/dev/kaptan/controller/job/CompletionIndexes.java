@@ -40,8 +40,8 @@ final class CompletionIndexes {
     }
 
     /**
-     * Parses ascending indexes, dropping malformed parts and indexes from {@code completions}
-     * upwards.
+     * Parses a list such as {@code 1,3-5}. Drops malformed parts and indexes that are not below
+     * {@code completions}.
      */
     static CompletionIndexes parse(String text, int completions) {
         var ranges = new ArrayList<IndexRange>();
@@ -56,10 +56,7 @@ final class CompletionIndexes {
         return new CompletionIndexes(List.copyOf(ranges));
     }
 
-    /**
-     * Returns -1 for a malformed number; only this controller writes the status that is parsed
-     * here.
-     */
+    /** Parses a number; returns -1 if it is malformed. */
     private static int number(String text) {
         try {
             return Integer.parseInt(text);
@@ -88,7 +85,7 @@ final class CompletionIndexes {
         return merged(other.ranges);
     }
 
-    /** Returns the union with more ranges, in linear time because both lists are sorted. */
+    /** Returns the union of this set and the given ranges. */
     private CompletionIndexes merged(List<IndexRange> more) {
         var result = new ArrayList<IndexRange>(ranges.size() + more.size());
         Stream.concat(ranges.stream(), more.stream())

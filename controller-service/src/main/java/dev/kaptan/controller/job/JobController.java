@@ -23,7 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class JobController implements ControlLoop {
     private static final int WORKERS = 8;
 
-    /** The default value of {@code managedBy} (KEP-4368). */
+    /**
+     * The {@code spec.managedBy} value that selects this controller, which is the default
+     * (KEP-4368).
+     */
     private static final String CONTROLLER_NAME = "kubernetes.io/job-controller";
 
     /** Indexes Pods with the tracking finalizer by the key of their owning Job, if any. */
@@ -109,7 +112,10 @@ public final class JobController implements ControlLoop {
         return manager == null || manager.equals(CONTROLLER_NAME);
     }
 
-    /** Removes the finalizer from Pods of a deleted Job, which would otherwise never be counted. */
+    /**
+     * Removes the tracking finalizer from Pods whose Job no longer exists, so that they can be
+     * deleted.
+     */
     private void releaseOrphanedPods(ObjectKey key, String uid) throws InterruptedException {
         var orphans =
                 allPods.store().byIndex(TRACKED_PODS_BY_JOB.name(), key.toString()).stream()
@@ -124,7 +130,8 @@ public final class JobController implements ControlLoop {
     private ReconcileResult syncJob(ObjectKey key, Job job) throws InterruptedException {
         var syncRecord = JobSyncRecord.of(syncRecords.get(key), job);
         if (syncRecord.isNewerThan(job)) {
-            // The informer cache is behind the last write; its update will enqueue this key again.
+            // Skip the sync: the cached Job predates the last write, whose watch event will enqueue
+            // it again.
             return ReconcileResult.done();
         }
         boolean settled = pods.expectationsSatisfied(key);

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Whether and why a Job succeeds or fails. It is written twice: immediately as an interim
- * condition, so that the reason outlives the Pods that caused it, and as the terminal condition
- * once no Pod is left (KEP-3998).
+ * Whether and why a Job succeeds or fails. The outcome is first recorded as an interim condition
+ * (FailureTarget or SuccessCriteriaMet), so that the reason survives the deletion of the Pods. The
+ * terminal condition follows once all Pods have terminated (KEP-3998).
  */
 record JobOutcome(boolean success, String reason, String message) {
     private static final JobOutcome BACKOFF_LIMIT_EXCEEDED =
@@ -47,8 +47,8 @@ record JobOutcome(boolean success, String reason, String message) {
     }
 
     /**
-     * Returns why the Job must terminate now, or null. Reaching the completions is checked
-     * separately.
+     * Returns the outcome if the Job must terminate early, or null. Does not check whether {@code
+     * completions} is reached.
      */
     static @Nullable JobOutcome of(JobSnapshot state, JobPodCounts podCounts) {
         var known = fromStatus(state);

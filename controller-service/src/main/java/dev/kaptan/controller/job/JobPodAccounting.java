@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Counts terminated Pods exactly once, even if the controller crashes (KEP-2307): their UIDs are
- * added to the status, their finalizers are removed, and then the UIDs are moved into the counters.
- * Has no side effects; each pass is written before the next.
+ * Counts terminated Pods exactly once, even if the controller crashes (KEP-2307). Their UIDs are
+ * added to {@code uncountedTerminatedPods}, their finalizers are removed, and then the UIDs are
+ * moved into the counters. Has no side effects; the caller writes each step to the API.
  */
 final class JobPodAccounting {
     /** Upstream's MaxUncountedPods, which limits the size of the status. */
@@ -42,10 +42,10 @@ final class JobPodAccounting {
     }
 
     /**
-     * The result of one pass.
+     * The result of one accounting step.
      *
-     * @param status the status to write first, without conditions
-     * @param release the Pods whose finalizer is then removed
+     * @param status the status to write, without conditions
+     * @param release the Pods whose finalizer is removed after the status is written
      * @param counted whether every terminated Pod is now in the counters
      */
     record AccountingPass(JobStatus status, List<Pod> release, boolean counted) {
@@ -91,12 +91,15 @@ final class JobPodAccounting {
                 status, release, release.isEmpty() && succeeded.size() + failed.size() == 0);
     }
 
-    /** Returns null for 0, because upstream omits these fields when they are 0. */
+    /** Converts 0 to null, because upstream omits zero counts from the status. */
     private static @Nullable Integer nonZero(Integer count) {
         return count == 0 ? null : count;
     }
 
-    /** Removes the UIDs whose finalizer is gone, and returns how many to add to the counter. */
+    /**
+     * Removes the Pods that no longer have the finalizer from {@code uncounted}, and returns their
+     * number.
+     */
     private static int countReleased(Set<String> uncounted, Set<String> held) {
         int before = uncounted.size();
         uncounted.retainAll(held);
@@ -123,7 +126,8 @@ final class JobPodAccounting {
         }
         if (JobSnapshot.succeeded(pod)) {
             if (state.indexed()) {
-                // Record the index instead of the UID; an index is counted only once.
+                // An indexed Job records the completion index instead of the UID, so that each
+                // index counts once.
                 indexes.add(PodCompletionIndex.of(pod));
             } else {
                 succeeded.add(uid);

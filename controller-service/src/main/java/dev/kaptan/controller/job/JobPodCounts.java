@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * @param newlyFailed failed Pods that the status does not count yet
  * @param completed the succeeded indexes; empty unless the Job is indexed
  * @param failedIndexes the indexes with no retries left; null without a per-index backoff limit
- * @param toReplace the last failed Pod of each index that awaits a replacement; it is kept until
- *     then because it carries the failure count (KEP-3850)
+ * @param toReplace the last failed Pod of each index that needs a new Pod; its annotation holds the
+ *     index's failure count (KEP-3850)
  */
 record JobPodCounts(
         int succeeded,
@@ -90,8 +90,8 @@ record JobPodCounts(
     private static CompletionIndexes failedIndexes(JobSnapshot state) {
         var before = before(state, state.status().getFailedIndexes());
         if (JobOutcome.fromStatus(state) != null) {
-            // Ignore failures after the outcome is decided, because terminating the Job causes
-            // them.
+            // Once the Job's outcome is decided, ignore further Pod failures: terminating the Job
+            // causes them.
             return before;
         }
         var more =

@@ -14,7 +14,10 @@ import java.util.List;
 final class JobPodFactory {
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
 
-    /** Leaves space for the five-character random suffix within the 63-character limit. */
+    /**
+     * The maximum generateName length, which leaves room for five random characters within the
+     * 63-character limit.
+     */
     private static final int MAX_GENERATE_NAME_LENGTH = 58;
 
     private final Job job;

@@ -32,7 +32,7 @@ final class JobPodPlanner {
     /**
      * Returns the next step for a running Job. One sync either creates or deletes Pods.
      *
-     * @param backoff the failures across all indexes
+     * @param backoff the Job-wide failure backoff
      */
     static JobPodStep plan(JobSnapshot state, JobPodCounts podCounts, JobBackoffRecord backoff) {
         return new JobPodPlanner(state, podCounts, backoff).plan();
@@ -52,8 +52,7 @@ final class JobPodPlanner {
     private int desiredActive() {
         Integer completions = state.spec().getCompletions();
         if (completions == null) {
-            // In a work queue Job, one success means that the queue is empty; the other Pods finish
-            // their work.
+            // Without completions (a work queue Job), start no new Pods once one has succeeded.
             return podCounts.succeeded() > 0 ? active.size() : state.parallelism();
         }
         return Math.clamp(completions - podCounts.succeeded(), 0, state.parallelism());

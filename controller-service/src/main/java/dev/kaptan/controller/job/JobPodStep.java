@@ -20,7 +20,9 @@ sealed interface JobPodStep {
         }
     }
 
-    /** Deletes the Pods of a Job that is finishing; for a failed Job they count as failed. */
+    /**
+     * Deletes the active Pods of a Job that is finishing. If the Job failed, they count as failed.
+     */
     record Terminate(List<Pod> pods) implements JobPodStep {
         public Terminate {
             pods = List.copyOf(pods);

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 record JobSnapshot(
         Job job, List<Pod> pods, Set<String> released, boolean expectationsSatisfied, Instant now) {
-    /** Keeps a Pod until it is counted in the Job's status (KEP-2307). */
+    /** The finalizer that keeps a Pod until it is counted in the Job's status (KEP-2307). */
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
     JobSnapshot {
@@ -76,7 +76,7 @@ record JobSnapshot(
         return orDefault(spec().getBackoffLimit(), 6);
     }
 
-    /** Returns {@code completions}, or 0 if unset, which only a non-indexed Job allows. */
+    /** Returns {@code spec.completions}, or 0 if it is unset. */
     int requiredCompletions() {
         return orDefault(spec().getCompletions(), 0);
     }

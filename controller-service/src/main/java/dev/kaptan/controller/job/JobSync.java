@@ -31,6 +31,8 @@ final class JobSync {
     private @Nullable RuntimeException failure;
 
     /**
+     * Prepares a sync.
+     *
      * @param backoff the backoff record from the previous sync's {@link Result}
      */
     JobSync(JobSnapshot state, JobBackoffRecord backoff, JobWriter writes) {
@@ -43,8 +45,7 @@ final class JobSync {
     /**
      * The state carried to the next sync.
      *
-     * @param state the Job as written, and the Pods whose finalizer the informer cache may still
-     *     show
+     * @param state the snapshot, updated with this sync's writes
      * @param requeueAfter the delay before the next sync, or null
      * @param failure why a Pod write failed, or null
      */
@@ -158,8 +159,8 @@ final class JobSync {
     }
 
     /**
-     * Runs accounting passes until nothing is left to count; each pass is written to the status
-     * before the next.
+     * Counts terminated Pods in the status and removes their finalizers, repeating until none are
+     * left.
      */
     private void countTerminatedPods() throws InterruptedException {
         boolean released = true;
@@ -192,7 +193,10 @@ final class JobSync {
         status.setTerminating(state.terminating().size());
     }
 
-    /** Returns whether the Job is now finished: its outcome is known and no Pod is left. */
+    /**
+     * Sets the interim condition, and finishes the Job if all its Pods have terminated and been
+     * counted. Returns whether it finished.
+     */
     private boolean tryFinish(JobOutcome outcome, boolean counted) {
         setCondition(outcome.interimConditionType(), outcome);
         if (!counted

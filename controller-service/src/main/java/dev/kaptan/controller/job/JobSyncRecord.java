@@ -10,10 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The controller's in-memory state for a running Job, beyond the informer cache. After a restart,
- * the backoff is rebuilt from the remaining Pods.
+ * The controller's in-memory state for a running Job. After a restart, the backoff is rebuilt from
+ * the remaining Pods.
  *
- * @param released the UIDs of Pods whose removed finalizer the informer cache may still show
+ * @param released the UIDs of Pods whose finalizer was removed but may still be in the informer
+ *     cache
  * @param version the resourceVersion of the last Job write, or 0
  */
 record JobSyncRecord(String uid, JobBackoffRecord backoff, Set<String> released, long version) {

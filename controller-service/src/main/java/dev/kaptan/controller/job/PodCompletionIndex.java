@@ -11,17 +11,17 @@ final class PodCompletionIndex {
 
     private PodCompletionIndex() {}
 
-    /** Returns the index, or {@link #NONE}. */
+    /** Returns the Pod's completion index, or {@link #NONE}. */
     static int of(Pod pod) {
         return number(pod, KEY, NONE);
     }
 
-    /** Returns the number of counted failures of the index before this Pod. */
+    /** Returns how many earlier Pods of this Pod's index failed, excluding ignored failures. */
     static int failuresBefore(Pod pod) {
         return number(pod, FAILURES, 0);
     }
 
-    /** Returns the number of ignored failures of the index before this Pod. */
+    /** Returns how many earlier failures of this Pod's index the Pod failure policy ignored. */
     static int ignoredBefore(Pod pod) {
         return number(pod, IGNORED, 0);
     }

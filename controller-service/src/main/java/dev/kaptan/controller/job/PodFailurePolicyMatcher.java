@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * applies.
  */
 final class PodFailurePolicyMatcher {
-    /** The failure counts towards the backoff limits, as it does without a policy. */
+    /** The default decision: the failure counts towards the backoff limits. */
     static final Decision COUNTED = new Decision(Action.COUNT, null);
 
     private final List<PodFailurePolicyRule> rules;

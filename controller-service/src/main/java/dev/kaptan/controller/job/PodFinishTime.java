@@ -15,8 +15,8 @@ final class PodFinishTime {
     private PodFinishTime() {}
 
     /**
-     * Returns when its last container finished. If not all have a finish time, falls back to when
-     * the Pod became unready, was deleted, or was created.
+     * Returns when the Pod's last container finished. If any container has no finish time, falls
+     * back to when the Pod became unready, was deleted, or was created.
      */
     static Instant of(Pod pod) {
         var end = lastContainer(pod);

@@ -31,7 +31,9 @@ public final class LoadBalancerController implements ControlLoop {
     private final Map<String, String> recentlyAssigned = new HashMap<>();
 
     /**
-     * @param range the range to allocate from; nothing else on the network may use it
+     * Creates the controller.
+     *
+     * @param range the load balancer IP range; nothing else on the network may use it
      */
     public LoadBalancerController(Ipv4Cidr range, ControllerContext shared) {
         var context = shared.of("service-controller");
@@ -76,7 +78,9 @@ public final class LoadBalancerController implements ControlLoop {
         };
     }
 
-    /** Drops the assignments that the informer cache already shows or will never show. */
+    /**
+     * Forgets recent IP assignments once the informer cache shows them or the Service is deleted.
+     */
     private void pruneAssignments() {
         var shown = new HashMap<String, @Nullable String>();
         if (!recentlyAssigned.isEmpty()) {

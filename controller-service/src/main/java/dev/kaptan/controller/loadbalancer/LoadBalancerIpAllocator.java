@@ -40,6 +40,8 @@ final class LoadBalancerIpAllocator {
     }
 
     /**
+     * Decides whether to assign, keep or release a Service's load balancer IP.
+     *
      * @param recentlyAssigned the recently assigned IPs by Service UID, which {@code all} may not
      *     show yet
      */
@@ -57,8 +59,8 @@ final class LoadBalancerIpAllocator {
     }
 
     /**
-     * Returns whether this controller manages the Service; one with a loadBalancerClass belongs to
-     * another (KEP-1959).
+     * Returns whether this controller manages the Service. A loadBalancerClass selects another
+     * controller (KEP-1959).
      */
     private static boolean isOurs(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
@@ -100,7 +102,7 @@ final class LoadBalancerIpAllocator {
         return taken;
     }
 
-    /** Returns the Service's IP from this range; IPs assigned by other controllers are ignored. */
+    /** Returns the Service's load balancer IP, or null if it has none in this allocator's range. */
     @Nullable String assignedAddress(Service service) {
         var status = service.getStatus();
         List<LoadBalancerIngress> ingress =

@@ -19,7 +19,7 @@ public final class BuiltInObjectRecreator {
 
     private BuiltInObjectRecreator() {}
 
-    /** Enqueues a key five seconds after each deletion of an object whose name matches. */
+    /** Enqueues {@code key} five seconds after an object with a matching name is deleted. */
     public static <T extends HasMetadata, K> void afterDeletion(
             Informer<T> objects, Predicate<String> name, WorkQueue<K> queue, K key) {
         objects.handle(

@@ -15,7 +15,7 @@ import java.util.function.Function;
  *
  * @param client authenticates as the controller manager, or as one controller's ServiceAccount
  *     after {@link #of}
- * @param informers shared by all controllers of a term; they authenticate as the controller manager
+ * @param informers shared by all controllers; they authenticate as the controller manager
  * @param writes limits the controllers' concurrent writes
  * @param accounts returns a client for a ServiceAccount in {@code kube-system}
  */
@@ -28,7 +28,7 @@ public record ControllerContext(
         ParallelWriteExecutor writes,
         Function<String, KubernetesClient> accounts) {
 
-    /** Returns the context of one controller, whose account name is also its Event source. */
+    /** Returns the context of one controller, using its ServiceAccount name as its Event source. */
     public ControllerContext of(String account) {
         return of(account, account);
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Takes part in leader election from start to close, and runs a term each time it wins. Without
- * leader election it always leads.
+ * Takes part in leader election, and runs the controllers while this process is the leader. If
+ * leader election is disabled, it always runs them.
  */
 public final class LeaderElectionRunner implements AutoCloseable {
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
@@ -33,6 +33,8 @@ public final class LeaderElectionRunner implements AutoCloseable {
     private final @Nullable Thread candidate;
 
     /**
+     * Creates the runner without starting it.
+     *
      * @param settings the leader election settings; null to disable leader election
      */
     public LeaderElectionRunner(
@@ -78,7 +80,7 @@ public final class LeaderElectionRunner implements AutoCloseable {
         return term.get() != null;
     }
 
-    /** Returns the current term's informers that have not synced; empty if there is no term. */
+    /** Returns the informers that have not synced yet; empty if this process is not the leader. */
     public List<String> unsynced() {
         var current = term.get();
         return current == null ? List.of() : current.unsynced();

@@ -58,10 +58,7 @@ final class LeaderTerm implements AutoCloseable {
         starter.start();
     }
 
-    /**
-     * Starts the informers and, once they have synced, the controllers, which must not act on
-     * partial data.
-     */
+    /** Starts the informers, waits for their caches to sync, and then starts the controllers. */
     private void run() {
         informers.start();
         try {

@@ -29,8 +29,8 @@ public final class NamespaceController implements ControlLoop {
     private static final Duration MIN_REQUEUE_DELAY = Duration.ofMillis(250);
 
     /**
-     * The requeue delay otherwise; short because most Pods terminate well before their grace period
-     * ends.
+     * The requeue delay while objects are still terminating. It is short because most Pods exit
+     * well before their grace period ends.
      */
     private static final Duration MAX_REQUEUE_DELAY = Duration.ofSeconds(2);
 

@@ -41,8 +41,8 @@ final class NamespacedResourcesDeleter {
                 remove(resource);
             }
         }
-        // Delete other objects only once all Pods are gone, because they may protect a Pod
-        // (KEP-5080).
+        // Delete other objects only after all Pods are gone, so that Pods do not outlive their
+        // NetworkPolicies (KEP-5080).
         if (remaining.isEmpty() && failures.isEmpty()) {
             for (var resource : found.resources()) {
                 if (resource.namespaced()

@@ -1,6 +1,6 @@
 /**
  * The namespace controller, which deletes the contents of terminating Namespaces and then removes
- * their finalizer. It never initiates a deletion.
+ * their finalizer. It never touches a Namespace that is not terminating.
  */
 @NullMarked
 package dev.kaptan.controller.namespace;

@@ -33,9 +33,7 @@ public final class NodeIpamController implements ControlLoop {
      */
     private final Map<String, String> assigned = new HashMap<>();
 
-    /**
-     * @param clusterCidr the range from which Node CIDRs are allocated
-     */
+    /** Creates a controller that allocates each Node's Pod CIDR from {@code clusterCidr}. */
     public NodeIpamController(Ipv4Cidr clusterCidr, ControllerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;

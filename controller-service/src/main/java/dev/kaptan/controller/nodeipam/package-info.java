@@ -1,4 +1,4 @@
-/** Allocates a Pod CIDR to every Node. It never takes one away from an existing Node. */
+/** Allocates a Pod CIDR to every Node. It never changes a Node's existing Pod CIDR. */
 @NullMarked
 package dev.kaptan.controller.nodeipam;
 

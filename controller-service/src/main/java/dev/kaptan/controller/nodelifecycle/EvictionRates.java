@@ -8,9 +8,10 @@ import java.time.Duration;
  * down.
  *
  * @param nodeEvictionRate Nodes per second in a healthy zone
- * @param secondaryNodeEvictionRate Nodes per second in an unhealthy zone; zero in a small one
- * @param unhealthyZoneThreshold the fraction of NotReady Nodes, at least three, at which a zone is
- *     unhealthy
+ * @param secondaryNodeEvictionRate Nodes per second in a large unhealthy zone; a small one evicts
+ *     nothing
+ * @param unhealthyZoneThreshold the fraction of NotReady Nodes at which a zone is unhealthy, if at
+ *     least three Nodes are NotReady
  * @param largeClusterSizeThreshold the maximum number of Nodes in a small zone
  */
 public record EvictionRates(
@@ -50,7 +51,10 @@ public record EvictionRates(
         };
     }
 
-    /** Returns the interval between the evictions of two Nodes; negative if eviction is stopped. */
+    /**
+     * Returns the time to wait between evicting Pods from one Node and the next; negative if
+     * eviction is stopped.
+     */
     Duration interval(ZoneHealth zone) {
         double rate = rateFor(zone);
         return rate == 0 ? Duration.ofNanos(-1) : Duration.ofNanos((long) (NANOS / rate));

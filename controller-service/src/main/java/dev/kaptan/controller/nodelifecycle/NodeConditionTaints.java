@@ -20,7 +20,7 @@ final class NodeConditionTaints {
     private static final String NO_SCHEDULE = "NoSchedule";
     private static final String NO_EXECUTE = "NoExecute";
 
-    /** The taints for conditions that indicate a problem when True. */
+    /** Maps each Node condition to the taint that applies while the condition is True. */
     private static final Map<String, String> BY_CONDITION =
             Map.of(
                     "MemoryPressure", "node.kubernetes.io/memory-pressure",
@@ -31,8 +31,8 @@ final class NodeConditionTaints {
     private NodeConditionTaints() {}
 
     /**
-     * Returns the taints that the Node should have: those of its conditions, plus unmanaged taints
-     * unchanged.
+     * Returns the Node's desired taints: those implied by its conditions, plus any that this
+     * controller does not manage.
      *
      * @param now the timeAdded of new NoExecute taints, in RFC 3339 format
      * @param evicts whether to evict Pods from a Node that is not ready
@@ -56,7 +56,7 @@ final class NodeConditionTaints {
         return result;
     }
 
-    /** Returns the Node's taints; a Node may have no spec. */
+    /** Returns the Node's taints; empty if it has no spec. */
     static List<Taint> currentTaints(Node node) {
         return node.getSpec() == null ? List.of() : node.getSpec().getTaints();
     }

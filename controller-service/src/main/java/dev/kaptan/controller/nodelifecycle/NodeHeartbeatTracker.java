@@ -15,11 +15,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks each Node's last heartbeat on a monotonic clock. A Lease's renew time is only compared for
- * changes, because clocks differ.
+ * Tracks each Node's last heartbeat on a monotonic clock. Any change to a Lease's renewTime counts
+ * as a heartbeat; its value is not used, because clocks differ.
  *
- * <p>The tracker is kept across leadership terms. Upstream's controller starts without this state,
- * so it detects a Node that failed together with the leader a whole grace period later.
+ * <p>The tracker is kept across leadership terms. A new leader therefore detects a Node that failed
+ * together with the old leader one grace period sooner than upstream does.
  */
 public final class NodeHeartbeatTracker {
     static final String LEASES = "kube-node-lease";
@@ -35,6 +35,8 @@ public final class NodeHeartbeatTracker {
     private Instant lastOutageEnd = Instant.MIN;
 
     /**
+     * Creates a tracker.
+     *
      * @param grace how long a Node may go without a heartbeat
      */
     public NodeHeartbeatTracker(Duration grace) {
@@ -110,8 +112,9 @@ public final class NodeHeartbeatTracker {
     }
 
     /**
-     * Returns the time of the Node's last heartbeat, or now if there was none. A long gap in all
-     * heartbeats is treated as an API outage, and all Nodes then count from its end.
+     * Returns the time of the Node's last heartbeat, or now if there was none. If no Node sent a
+     * heartbeat for a long time, an API outage is assumed, and the result is no earlier than the
+     * end of that outage.
      */
     synchronized Instant lastSeen(String node, Instant now) {
         var seen = beats.computeIfAbsent(node, absent -> new Heartbeat(null, now)).seenAt;

@@ -21,7 +21,7 @@ import java.util.Objects;
 
 /**
  * Reconciles the conditions and taints of Nodes. Each Node is requeued for the end of its grace
- * period; a heartbeat only records the time.
+ * period, so heartbeats do not trigger syncs.
  */
 public final class NodeLifecycleController implements ControlLoop {
     private static final int WORKERS = 4;
@@ -35,6 +35,8 @@ public final class NodeLifecycleController implements ControlLoop {
     private final Controller<String> controller;
 
     /**
+     * Creates the controller.
+     *
      * @param grace how long a Node may go without a heartbeat
      * @param rates the rates at which Pods are evicted from NotReady Nodes
      * @param heartbeats the heartbeats observed so far
@@ -150,8 +152,8 @@ public final class NodeLifecycleController implements ControlLoop {
         }
 
         /**
-         * Returns whether the agent, not this controller, updated the status, which counts as a
-         * heartbeat.
+         * Returns whether the node agent, rather than this controller, wrote the status update.
+         * Such an update counts as a heartbeat.
          */
         private static boolean isAgentReport(Node before, Node after) {
             var old = NodeConditionTaints.condition(before, "Ready");

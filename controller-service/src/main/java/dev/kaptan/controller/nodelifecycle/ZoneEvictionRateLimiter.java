@@ -31,12 +31,14 @@ final class ZoneEvictionRateLimiter {
     /**
      * Whether to evict a Node's Pods.
      *
-     * @param evicts whether Pods that do not tolerate the taint are evicted
+     * @param evicts whether the Node gets the NoExecute taint
      * @param requeueAfter the requeue delay; zero to wait until the Node changes
      */
     record EvictionDecision(boolean evicts, Duration requeueAfter) {}
 
     /**
+     * Decides whether a Node's Pods may be evicted now, given its zone's health and rate limit.
+     *
      * @param node the current Node, which may be newer than its copy in {@code all}
      */
     synchronized EvictionDecision decide(Node node, Collection<Node> all, Instant now) {

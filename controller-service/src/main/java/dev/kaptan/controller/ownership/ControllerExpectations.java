@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the creations and deletions that an owner expects the informer cache to show. The owner is
- * not planned again until they are observed, so that a stale cache never causes a duplicate
- * creation. The counterpart of upstream's {@code ControllerExpectations}.
+ * Tracks the Pod creations and deletions that an owner is waiting to see in the informer cache,
+ * like upstream's {@code ControllerExpectations}. The owner makes no further changes until then, so
+ * that a stale cache never causes duplicate Pods.
  */
 final class ControllerExpectations {
     /** Upstream's ExpectationsTimeout: a lost watch event must not block an owner forever. */
@@ -49,12 +49,12 @@ final class ControllerExpectations {
         byOwner.put(owner, new Expectation(0, Set.copyOf(podUids), clock.instant()));
     }
 
-    /** Records creations that were observed, or that failed and never will be. */
+    /** Lowers the number of expected creations, after they were observed or have failed. */
     void created(ObjectKey owner, int count) {
         byOwner.computeIfPresent(owner, (key, expectation) -> expectation.created(count));
     }
 
-    /** Records a deletion that was observed, or that failed and never will be. */
+    /** Removes an expected deletion, after it was observed or has failed. */
     void deleted(ObjectKey owner, String podUid) {
         byOwner.computeIfPresent(owner, (key, expectation) -> expectation.deleted(podUid));
     }

@@ -44,8 +44,10 @@ public final class ControllerRefManager<T extends HasMetadata> {
     }
 
     /**
+     * Creates a manager that adopts only some objects, and may add a finalizer to them.
+     *
      * @param adoptable whether an object may be adopted; must depend only on the object
-     * @param finalizer added to adopted objects, or null
+     * @param finalizer the finalizer to add to adopted objects, or null
      */
     ControllerRefManager(
             KubernetesClient client,
@@ -101,8 +103,8 @@ public final class ControllerRefManager<T extends HasMetadata> {
     }
 
     /**
-     * Returns whether the owner may adopt, reading it from the API server because it may have been
-     * recreated with another UID.
+     * Returns whether the owner still exists and is not terminating. Bypasses the informer cache,
+     * because the owner may have been recreated with another UID.
      */
     private boolean canAdopt(HasMetadata owner) {
         var fresh = client.resource(owner).get();

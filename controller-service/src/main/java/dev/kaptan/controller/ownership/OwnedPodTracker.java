@@ -33,26 +33,24 @@ public final class OwnedPodTracker<T extends HasMetadata> {
     private final ControllerRefManager<Pod> refManager;
 
     /**
-     * How one owner kind handles its Pods.
+     * The settings for the Pods of one owner kind, such as Job.
      *
      * @param selector returns an owner's selector
-     * @param finalizer added to adopted Pods, or null
+     * @param finalizer the finalizer to add to adopted Pods, or null
      */
     public record OwnerKind<T>(
             Class<T> type,
             Function<T, LabelSelector> selector,
             @Nullable String finalizer,
             PodEventMessages eventMessages) {
-        /** Returns the settings that most kinds use. */
+        /** Returns settings with no finalizer and the default Event messages. */
         public static <T> OwnerKind<T> withDefaults(
                 Class<T> type, Function<T, LabelSelector> selector) {
             return new OwnerKind<>(type, selector, null, PodEventMessages.DEFAULT);
         }
     }
 
-    /**
-     * @param queue receives the keys of owners whose Pods changed
-     */
+    /** Creates a tracker that adds an owner's key to the queue when one of its Pods changes. */
     public OwnedPodTracker(
             ControllerContext context, OwnerKind<T> kind, WorkQueue<ObjectKey> queue) {
         type = kind.type();
@@ -74,14 +72,14 @@ public final class OwnedPodTracker<T extends HasMetadata> {
         pods.handle(new PodHandler());
     }
 
-    /** Returns the writer for these owners' Pods. */
+    /** Returns the {@link PodControl} that creates and deletes the tracked Pods. */
     public PodControl writer() {
         return writer;
     }
 
     /**
-     * Returns whether the informer cache shows all writes for an owner. Call this before {@link
-     * #claim}, so that a creation observed in between is included in the list.
+     * Returns whether the informer cache shows all Pod creations and deletions made for an owner.
+     * Call this before {@link #claim}, so that its result includes every observed creation.
      */
     public boolean expectationsSatisfied(ObjectKey owner) {
         return expectations.isSatisfied(owner);

@@ -12,9 +12,9 @@ import java.util.List;
 /**
  * The objects that an owner keeps, adopts and releases.
  *
- * @param owned controlled by the owner and matched by its selector
- * @param adopt orphans that its selector matches
- * @param release controlled by the owner but no longer matched
+ * @param owned objects that the owner controls and that match its selector
+ * @param adopt orphans that match the selector
+ * @param release objects that the owner controls but that no longer match
  */
 record OwnershipChanges<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T> release) {
     OwnershipChanges {

@@ -46,10 +46,7 @@ public final class PodControl {
         this.eventMessages = eventMessages;
     }
 
-    /**
-     * Builds a Pod from the template, controlled by the owner and with a name generated from the
-     * owner's.
-     */
+    /** Builds a Pod from the template. The owner is its controller and its name prefix. */
     public static Pod podOf(HasMetadata owner, PodTemplateSpec template) {
         var metadata = template.getMetadata();
         return new PodBuilder()
@@ -66,8 +63,8 @@ public final class PodControl {
     }
 
     /**
-     * Creates Pods in slow-start batches of 1, 2, 4 and so on, each after the previous one
-     * succeeded, so that a rejected template costs one request instead of hundreds.
+     * Creates Pods in slow-start batches of 1, 2, 4 and so on. Stops at the first failed batch, so
+     * that a rejected template costs one request instead of hundreds.
      */
     public PodWriteResult create(HasMetadata owner, List<Pod> pods) throws InterruptedException {
         if (pods.isEmpty()) {

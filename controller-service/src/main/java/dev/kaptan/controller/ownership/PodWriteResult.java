@@ -10,7 +10,7 @@ import java.util.List;
  * The result of a batch of Pod writes.
  *
  * @param pods the Pods that were created or deleted
- * @param failure why the others failed, or null
+ * @param failure why the other writes failed, or null
  */
 public record PodWriteResult(List<Pod> pods, @Nullable RuntimeException failure) {
     public PodWriteResult {

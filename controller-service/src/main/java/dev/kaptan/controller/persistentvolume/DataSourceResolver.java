@@ -30,12 +30,12 @@ import java.util.Objects;
  */
 final class DataSourceResolver {
 
-    /** The delay before retrying a source that is not ready. */
+    /** The delay before checking again whether a data source is ready. */
     static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private static final String SNAPSHOTS = "/apis/snapshot.storage.k8s.io/v1/";
 
-    /** Thrown if the source is not ready yet but may be later. */
+    /** Thrown if the data source is not ready yet but may be later. */
     static final class NotReadyException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 

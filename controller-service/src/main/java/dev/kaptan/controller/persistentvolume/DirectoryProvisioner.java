@@ -25,7 +25,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-/** Provisions and deletes the volumes of {@link DirectoryStorageClass}, with upstream's Events. */
+/**
+ * Provisions and deletes the volumes of {@link DirectoryStorageClass}. Records the same Events as
+ * upstream's external-provisioner.
+ */
 final class DirectoryProvisioner {
     private static final Duration COPY_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -68,11 +71,10 @@ final class DirectoryProvisioner {
     }
 
     /**
-     * Creates the directory and the volume, both named after the claim's UID, reusing any that
-     * exist. The volume is read from the API server, because the informer cache may not show the
-     * last step's write yet.
+     * Creates the claim's directory and PersistentVolume, unless they exist. Reads the volume from
+     * the API server, because the informer cache may be stale.
      *
-     * @return the delay before continuing; null once the volume exists
+     * @return the delay before calling this method again; null once the volume exists
      * @throws RuntimeException on failure, with the reason in the claim's Events
      */
     @Nullable Duration provision(VolumeSyncStep.Provision step) throws InterruptedException {
@@ -240,10 +242,10 @@ final class DirectoryProvisioner {
     }
 
     /**
-     * Deletes the data and then the volume; data on a deleted Node counts as gone. Returns the
-     * volume if a finalizer still blocks its deletion.
+     * Deletes a volume's directory, unless its Node is gone, and then the PersistentVolume.
      *
-     * @throws RuntimeException if the data could not be deleted
+     * @return the volume if a finalizer still blocks its deletion, otherwise null
+     * @throws RuntimeException if the directory could not be deleted
      */
     @Nullable PersistentVolume delete(PersistentVolume volume) throws InterruptedException {
         var name = volume.getMetadata().getName();

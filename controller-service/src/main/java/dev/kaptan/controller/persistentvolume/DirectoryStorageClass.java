@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The built-in StorageClass, whose volumes are directories on the node of their first Pod. */
+/** The built-in StorageClass. Each volume is a directory on the node of its first Pod. */
 final class DirectoryStorageClass {
     static final String PROVISIONER = NodeDirectoryClient.DRIVER;
 
@@ -18,7 +18,9 @@ final class DirectoryStorageClass {
     static final String PROVISIONER_FINALIZER =
             "external-provisioner.volume.kubernetes.io/finalizer";
 
-    /** A finalizer that keeps a claim until its copied data belongs to a volume or is deleted. */
+    /**
+     * Blocks a claim's deletion until the copy of its data source becomes a volume or is deleted.
+     */
     private static final String POPULATING_FINALIZER = "kaptan.dev/volume-being-filled";
 
     private DirectoryStorageClass() {}

@@ -34,7 +34,7 @@ public final class PersistentVolumeController implements ControlLoop {
     private static final int MAX_CALLS_PER_NODE = 4;
     private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** The key of a claim or of a volume; the other one is null. */
+    /** A work queue key for a claim or a volume. Exactly one of the fields is set. */
     private record SyncKey(@Nullable ObjectKey claim, @Nullable ObjectKey volume) {}
 
     private final ControllerContext context;
@@ -169,8 +169,8 @@ public final class PersistentVolumeController implements ControlLoop {
     }
 
     /**
-     * Returns the claim in the volume's claimRef, or null if it is deleted. A cache miss is
-     * confirmed with the API server.
+     * Returns the claim that the volume's claimRef names, or null if that claim does not exist.
+     * Confirms a cache miss with the API server.
      */
     private @Nullable PersistentVolumeClaim boundClaim(PersistentVolume volume) {
         var reference = volume.getSpec().getClaimRef();
@@ -196,7 +196,7 @@ public final class PersistentVolumeController implements ControlLoop {
                 : null;
     }
 
-    /** Enqueues the unbound claims of a new Pod, because their Events name the waiting Pods. */
+    /** Enqueues a new Pod's unbound claims, so that their Events list the Pod as waiting. */
     private final class PodCreationHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {

@@ -23,7 +23,9 @@ final class PersistentVolumePlanner {
     private PersistentVolumePlanner() {}
 
     /**
-     * @param claim the claim in the volume's {@code claimRef}; null if it is confirmed deleted
+     * Plans one sync of a PersistentVolume.
+     *
+     * @param claim the claim in the volume's {@code claimRef}; null if it does not exist
      */
     static List<VolumeSyncStep> plan(
             PersistentVolume volume, @Nullable PersistentVolumeClaim claim) {

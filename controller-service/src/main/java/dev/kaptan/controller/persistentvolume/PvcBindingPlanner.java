@@ -210,7 +210,8 @@ final class PvcBindingPlanner {
     }
 
     /**
-     * Sets the volume's claimRef first, because a claim that names a volume never gets another one.
+     * Plans the steps that bind a claim to a volume. Reserves the volume first, because the claim's
+     * {@code spec.volumeName} cannot be changed once it is set.
      */
     private static List<VolumeSyncStep> bind(PersistentVolumeClaim claim, PersistentVolume volume) {
         var steps = new ArrayList<VolumeSyncStep>();

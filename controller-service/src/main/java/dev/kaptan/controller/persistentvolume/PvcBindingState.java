@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The state from which a claim's binding is planned.
+ * The inputs for planning the binding of a PersistentVolumeClaim.
  *
- * @param storageClass the claim's StorageClass; null if it names none or it does not exist
+ * @param storageClass the claim's StorageClass; null if unset or not found
  * @param defaultClass the default StorageClass, or null
- * @param volume the volume that the claim names; null if it names none or it does not exist
+ * @param volume the volume in the claim's {@code spec.volumeName}; null if unset or not found
  * @param candidates the unbound volumes of the claim's class, and those reserved for the claim
  * @param waitingPods the names of unscheduled Pods that use the claim
  */

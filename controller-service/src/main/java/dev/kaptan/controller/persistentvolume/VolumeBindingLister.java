@@ -65,7 +65,7 @@ final class VolumeBindingLister {
         return volumes.get(key);
     }
 
-    /** Returns the state from which a claim's binding is planned. */
+    /** Collects the inputs for planning a claim's binding. */
     PvcBindingState of(PersistentVolumeClaim claim) {
         var className = className(claim);
         var name = claim.getSpec().getVolumeName();

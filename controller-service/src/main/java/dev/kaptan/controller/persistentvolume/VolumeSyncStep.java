@@ -30,7 +30,7 @@ sealed interface VolumeSyncStep {
             PersistentVolumeClaim claim, String phase, @Nullable PersistentVolume volume)
             implements VolumeSyncStep {}
 
-    /** Annotates the claim with its provisioner, which external provisioners wait for. */
+    /** Sets the claim's storage-provisioner annotation, which triggers external provisioners. */
     record AnnotateProvisioner(PersistentVolumeClaim claim, String provisioner)
             implements VolumeSyncStep {}
 
@@ -43,14 +43,14 @@ sealed interface VolumeSyncStep {
             implements VolumeSyncStep {}
 
     /**
-     * Deletes the data copied for a terminating claim, then removes its finalizer.
+     * Deletes the data copied for a terminating claim, then removes the claim's finalizer.
      *
-     * @param node the node that has the copy; null for none
+     * @param node the node that has the copy, or null
      */
     record AbandonCopy(PersistentVolumeClaim claim, @Nullable String node)
             implements VolumeSyncStep {}
 
-    /** Removes the populating finalizer once the claim has its volume. */
+    /** Removes the finalizer that protected the claim while its data source was copied. */
     record RemovePopulatingFinalizer(PersistentVolumeClaim claim) implements VolumeSyncStep {}
 
     /** Expands a volume of the built-in class to the size that its claim requests. */
@@ -63,8 +63,8 @@ sealed interface VolumeSyncStep {
     /**
      * Unbinds the volume from its claim.
      *
-     * @param entirely whether to remove the whole claimRef; false keeps the name of a claim that a
-     *     user pre-bound
+     * @param entirely whether to remove the whole claimRef; false keeps the claim's name in it, for
+     *     a volume that a user pre-bound
      */
     record UnbindVolume(PersistentVolume volume, boolean entirely) implements VolumeSyncStep {}
 
@@ -79,7 +79,7 @@ sealed interface VolumeSyncStep {
     record RecordEvent(HasMetadata object, boolean warning, String reason, String message)
             implements VolumeSyncStep {}
 
-    /** Returns whether the step calls a node, which may be slow. */
+    /** Returns whether the step sends a request to a node and may therefore be slow. */
     default boolean callsNode() {
         return this instanceof Provision
                 || this instanceof AbandonCopy

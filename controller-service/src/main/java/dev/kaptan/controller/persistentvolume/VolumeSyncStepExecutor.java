@@ -23,8 +23,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Executes binding steps. Steps that bind a volume are conditional on the resourceVersion that the
- * plan saw, so that if two claims compete for a volume, one gets a conflict and is planned again.
+ * Executes binding steps. Writes that bind a volume have a resourceVersion precondition. If two
+ * claims compete for a volume, one gets a conflict and is planned again.
  */
 final class VolumeSyncStepExecutor {
     private static final String STATUS = "/status";
@@ -40,7 +40,7 @@ final class VolumeSyncStepExecutor {
         this.events = events;
     }
 
-    /** Returns the delay before the step should continue; null once it is done. */
+    /** Executes a step. Returns the delay before it must run again, or null if it is done. */
     @Nullable Duration execute(VolumeSyncStep step) throws InterruptedException {
         if (step instanceof VolumeSyncStep.Provision provision) {
             return provision(provision);
@@ -170,8 +170,8 @@ final class VolumeSyncStepExecutor {
     }
 
     /**
-     * Deletes the volume and its data, then removes the finalizer, so that a crash leads to a
-     * retry. On error, marks the volume Failed.
+     * Deletes the volume and its data, or marks the volume Failed on error. Removes the finalizer
+     * last, so that the deletion is retried after a crash.
      */
     private void delete(PersistentVolume volume) throws InterruptedException {
         @Nullable PersistentVolume left;

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class PodGcController implements ControlLoop {
     private static final String SWEEP = "sweep";
 
-    /** Batches many changes into one sweep; upstream sweeps every 20 s. */
+    /** The delay that batches many changes into one scan of all Pods. Upstream scans every 20 s. */
     private static final Duration BATCH_DELAY = Duration.ofSeconds(5);
 
     private final ControllerContext context;
@@ -38,9 +38,7 @@ public final class PodGcController implements ControlLoop {
     private final Informer<Node> nodes;
     private final Controller<String> controller;
 
-    /**
-     * @param terminatedThreshold how many terminated Pods are kept
-     */
+    /** Creates a controller that keeps at most {@code terminatedThreshold} terminated Pods. */
     public PodGcController(int terminatedThreshold, ControllerContext shared) {
         var context = shared.of("pod-garbage-collector");
         this.context = context;

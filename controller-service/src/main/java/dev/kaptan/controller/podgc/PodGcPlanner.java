@@ -16,17 +16,15 @@ import java.util.Set;
 /** Selects the Pods to garbage collect. Its only state is how long each Node has been missing. */
 final class PodGcPlanner {
     /**
-     * How long a Node must be missing before its Pods are deleted, as upstream. The informer cache
-     * may lag.
+     * How long a Node must be missing before its Pods are deleted, to allow for informer cache lag.
+     * The value is upstream's.
      */
     static final Duration QUARANTINE = Duration.ofSeconds(40);
 
     private final int terminatedThreshold;
     private final Map<String, Instant> missingSince = new HashMap<>();
 
-    /**
-     * @param terminatedThreshold how many terminated Pods are kept
-     */
+    /** Creates a planner that keeps at most {@code terminatedThreshold} terminated Pods. */
     PodGcPlanner(int terminatedThreshold) {
         this.terminatedThreshold = terminatedThreshold;
     }
@@ -34,10 +32,10 @@ final class PodGcPlanner {
     /**
      * The Pods to delete.
      *
-     * @param orphaned Pods whose Node has been missing for the quarantine time
+     * @param orphaned Pods whose Node has been missing for {@link #QUARANTINE}
      * @param unscheduled terminating Pods that are not bound to a Node
      * @param finished the oldest terminated Pods beyond the threshold
-     * @param nodesInQuarantine whether to sync again after the quarantine time
+     * @param nodesInQuarantine whether a Node went missing too recently, so another sync is needed
      */
     record PodsToDelete(
             List<Pod> orphaned,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 
 /**
- * Writes the Pod condition that shows that the cluster, not the workload, is terminating the Pod
+ * Writes the DisruptionTarget condition, which shows that the cluster is terminating a Pod
  * (KEP-3329).
  */
 public final class DisruptionTargetCondition {

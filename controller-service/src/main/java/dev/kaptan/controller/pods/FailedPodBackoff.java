@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Applies exponential backoff before a failed Pod is deleted and recreated, because a node agent
- * that rejects one Pod also rejects the next. An entry expires after twice the maximum backoff.
+ * Applies exponential backoff before a failed Pod is deleted and recreated, because the node is
+ * likely to reject the replacement too. The backoff resets after 30 minutes without a failure.
  */
 public final class FailedPodBackoff {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
@@ -22,8 +22,8 @@ public final class FailedPodBackoff {
     private final Map<String, BackoffEntry> waits = new ConcurrentHashMap<>();
 
     /**
-     * Returns the backoff that remains before the failed Pod may be deleted. Returning zero starts
-     * the next, doubled backoff.
+     * Returns how long to wait before deleting a failed Pod. A result of zero also starts the next
+     * backoff, which is twice as long.
      *
      * @param set the Pod's owner; as upstream, a new generation resets the backoff
      * @param member the key that the Pod and its replacements share within the owner

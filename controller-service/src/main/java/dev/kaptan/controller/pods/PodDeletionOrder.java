@@ -24,8 +24,9 @@ public final class PodDeletionOrder {
     private PodDeletionOrder() {}
 
     /**
-     * Prefers, in order, Pods that are unassigned, not running, not ready, of lower deletion cost,
-     * on a node with more related Pods, ready for less time, restarted more often, and newer.
+     * Returns a comparator that sorts the best Pod to delete first. It prefers, in order, Pods that
+     * are unassigned, not running, not ready, of lower deletion cost, on a node with more related
+     * Pods, ready for less time, restarted more often, and newer.
      *
      * @param related the Pods that are counted per node
      */

@@ -67,7 +67,7 @@ public final class PodStatusQueries {
         return at != null && !at.isAfter(now);
     }
 
-    /** Returns the time until the next of these ready Pods becomes available, or null. */
+    /** Returns the time until the next ready Pod becomes available, or null if none is waiting. */
     public static @Nullable Duration untilAvailable(
             List<Pod> pods, int minReadySeconds, Instant now) {
         if (minReadySeconds == 0) {
@@ -83,7 +83,7 @@ public final class PodStatusQueries {
                 .orElse(null);
     }
 
-    /** Returns the condition of a type, or null. */
+    /** Returns the Pod's condition of the given type, or null. */
     public static @Nullable PodCondition condition(Pod pod, String type) {
         if (pod.getStatus() == null) {
             return null;

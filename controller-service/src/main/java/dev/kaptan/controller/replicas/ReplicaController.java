@@ -104,8 +104,8 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     }
 
     /**
-     * Omits the Pods being deleted, so that the status matches its observed generation even if the
-     * informer cache is behind.
+     * Returns the owner's Pods except those that the step deletes, so that the status reflects the
+     * step before the informer cache does.
      */
     private static List<Pod> withoutDeletedPods(List<Pod> owned, ReplicaScalingStep step) {
         if (!(step instanceof ReplicaScalingStep.DeletePods(List<Pod> victims))) {

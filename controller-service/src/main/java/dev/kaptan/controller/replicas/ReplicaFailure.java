@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.FailureMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that failed at least in part.
+ * A scaling step in which at least one Pod creation or deletion failed.
  *
  * @param reason {@code FailedCreate} or {@code FailedDelete}
  */

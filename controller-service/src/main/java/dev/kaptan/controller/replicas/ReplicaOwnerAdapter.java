@@ -3,7 +3,7 @@ package dev.kaptan.controller.replicas;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** Adapts ReplicaSets or ReplicationControllers to the shared controller. */
+/** Lets {@link ReplicaController} treat ReplicaSets and ReplicationControllers alike. */
 interface ReplicaOwnerAdapter<T extends HasMetadata> {
     Class<T> type();
 

@@ -17,8 +17,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Plans the creations and deletions that bring an owner's Pods to the desired count. Reads only a
- * snapshot, never the API.
+ * Plans the Pod creations and deletions that reach the desired replica count. Makes no API calls.
  */
 final class ReplicaPlanner {
     /** The maximum number of Pods created or deleted in one sync (upstream's BurstReplicas). */
@@ -27,7 +26,7 @@ final class ReplicaPlanner {
     private ReplicaPlanner() {}
 
     /**
-     * Returns the next step.
+     * Returns the next scaling step.
      *
      * @param owned the owner's Pods
      * @param related the Pods of the owner and its sibling ReplicaSets, used to keep a Deployment
@@ -97,7 +96,10 @@ final class ReplicaPlanner {
         return before.stream().filter(each -> !each.type().equals(ReplicaStatus.FAILURE)).toList();
     }
 
-    /** Returns the delay until a backoff ends or a Pod becomes available, or null. */
+    /**
+     * Returns the delay until the backoff for rejected Pods ends or a Pod becomes available.
+     * Returns null if neither is pending.
+     */
     static @Nullable Duration requeueAfter(ReplicaOwner owner, List<Pod> owned, Instant now) {
         var held = RejectedPodBackoff.remaining(owned, now);
         var available = untilAvailable(owner, owned, now);

@@ -39,14 +39,12 @@ final class PodResourceClaimCreator {
     private final ResourceClaimWriter writer;
 
     /**
-     * The names of created claims, by Pod UID and entry name. Prevents a duplicate claim if the
-     * Pod's status write fails while the informer cache is stale.
+     * The names of created claims, by Pod UID and {@code spec.resourceClaims} entry. Prevents a
+     * duplicate claim if the Pod's status write fails while the informer cache is stale.
      */
     private final Map<String, String> created = new ConcurrentHashMap<>();
 
-    /**
-     * @param claims must have the index {@link CacheIndex#CONTROLLER}
-     */
+    /** Creates an instance. The claim store must have the {@link CacheIndex#CONTROLLER} index. */
     PodResourceClaimCreator(
             ControllerContext context,
             Store<ResourceClaim> claims,
@@ -59,8 +57,8 @@ final class PodResourceClaimCreator {
     }
 
     /**
-     * Creates the missing claims. A Pod that is already running is also added as a consumer of the
-     * claims that it needs.
+     * Creates the Pod's missing claims. If the Pod is already bound to a node, also reserves its
+     * claims for it.
      */
     ReconcileResult ensure(Pod pod) {
         var named = new ArrayList<Map<String, String>>();
@@ -83,7 +81,7 @@ final class PodResourceClaimCreator {
         return ReconcileResult.done();
     }
 
-    /** Discards the state of a deleted Pod. */
+    /** Forgets the names of the claims that were created for a deleted Pod. */
     void forget(Pod pod) {
         for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
             created.remove(key(pod, entry.getName()));

@@ -25,7 +25,9 @@ final class ResourceClaimConsumers {
     private final KubernetesClient client;
 
     /**
-     * @param pods must have the {@link #index}
+     * Creates an instance.
+     *
+     * @param pods a store that has the index from {@link #index}
      * @param client used to read Pods that are not in the informer cache
      */
     ResourceClaimConsumers(Store<Pod> pods, KubernetesClient client) {
@@ -110,7 +112,7 @@ final class ResourceClaimConsumers {
         if (owner == null || !"Pod".equals(owner.getKind())) {
             return false;
         }
-        // Ignore a deleted Pod: the garbage collector deletes its claims.
+        // A missing Pod yields false, because the garbage collector deletes its claims.
         var pod = pods.get(claim.getMetadata().getNamespace(), owner.getName());
         return pod != null && hasUid(pod, owner.getUid()) && isPodDone(pod);
     }

@@ -69,7 +69,7 @@ public final class ResourceClaimController implements ControlLoop {
         }
     }
 
-    /** Enqueues the Pod's claims, including owned ones that its status no longer lists. */
+    /** Enqueues the claims that the Pod references or owns. */
     private void enqueueClaims(Pod pod) {
         claims.byIndex(CacheIndex.CONTROLLER, pod.getMetadata().getUid())
                 .forEach(claim -> claimLoop.queue().add(ObjectKey.of(claim)));

@@ -22,7 +22,7 @@ final class ResourceClaimFactory {
      */
     static final String POD_CLAIM_NAME_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
 
-    /** Leaves space for a hyphen and five random characters within the limit of 63. */
+    /** Leaves space for a hyphen and five random characters in a 63-character name. */
     private static final int MAX_BASE_NAME_LENGTH = 57;
 
     private ResourceClaimFactory() {}

@@ -10,13 +10,13 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import java.util.List;
 
 /**
- * The actions for one sync of a ResourceClaim, in field order.
+ * The actions for one sync of a ResourceClaim, in execution order.
  *
- * @param release whether to replace its consumers with {@code users}
- * @param users the consumers that still need it
- * @param deallocate whether to also deallocate its devices
- * @param removeFinalizer whether to remove the finalizer that protected it while it was allocated
- * @param delete whether to delete it because the Pod that it was generated for has finished
+ * @param release whether to replace {@code status.reservedFor} with {@code users}
+ * @param users the consumers that still need the claim
+ * @param deallocate whether to also deallocate the claim's devices
+ * @param removeFinalizer whether to remove the finalizer that protects an allocated claim
+ * @param delete whether to delete a generated claim because its Pod has finished
  */
 record ResourceClaimPlan(
         boolean release,

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The informers for resources that quotas limit only by object count. Each starts, metadata-only,
- * when a quota first names its resource.
+ * Metadata-only informers for resources that quotas limit only by object count. Each informer
+ * starts when a quota first names its resource.
  */
 final class ObjectCountInformers {
 
@@ -36,9 +36,7 @@ final class ObjectCountInformers {
     private List<ApiResource> served = List.of();
     private Instant discovered = Instant.MIN;
 
-    /**
-     * @param listener receives the events of all watched resources
-     */
+    /** Creates an instance that sends the events of all watched resources to the listener. */
     ObjectCountInformers(
             DiscoveryClient discovery,
             SharedInformers informers,
@@ -77,8 +75,8 @@ final class ObjectCountInformers {
     }
 
     /**
-     * Adds the usage handler to the resource's shared informer. The garbage collector stops that
-     * informer when the resource is removed.
+     * Returns the resource's shared informer, adding a quota usage handler on first use. The
+     * garbage collector stops the informer if the resource is no longer served.
      */
     private Informer<PartialObjectMetadata> watch(ApiResource resource) {
         var metadata = WatchedResource.metadata(resource.apiVersion(), resource.plural());

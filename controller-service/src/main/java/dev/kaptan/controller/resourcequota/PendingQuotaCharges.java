@@ -11,38 +11,36 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Tracks the usage that admission has charged to one quota for objects that this process has not
- * seen yet. Admission charges before the object is written, so a recalculation may miss charged
- * objects; dropping their charge would let others exceed the quota.
+ * Tracks the quota usage that admission has charged for objects that are not in the informer cache
+ * yet. Admission updates the quota before the object is stored. A recalculation that dropped such a
+ * charge would let other objects exceed the quota.
  */
 final class PendingQuotaCharges {
 
     /**
-     * How long a charge is kept if its object never appears. An object that is written even later
-     * may exceed the quota.
+     * How long a charge is kept while its object has not appeared. An object that is stored after
+     * this timeout may exceed the quota.
      */
     static final Duration CHARGE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * A charge or an observed object.
+     * The usage that admission charged to the quota, or the usage of a newly observed object.
      *
-     * @param version the resourceVersion of the quota or the object, which orders entries across
-     *     kinds (KEP-5504)
+     * @param version the resourceVersion of the quota or the object; resourceVersions are
+     *     comparable across kinds (KEP-5504)
      */
     private record LedgerEntry(
             long version, Instant time, boolean charge, ResourceAmounts amounts) {}
 
     private final List<LedgerEntry> entries = new ArrayList<>();
 
-    /**
-     * The resourceVersion of this process's last write to the quota, whose usage is not a charge.
-     */
+    /** The quota's resourceVersion after this controller's last write, which is not a charge. */
     private String lastWrittenVersion = "";
 
     /**
-     * Records a charge.
+     * Records usage that admission has added to the quota's status.
      *
-     * @param version the resourceVersion of the quota that shows it
+     * @param version the quota's resourceVersion after that update
      */
     synchronized void charged(String version, Instant time, ResourceAmounts amounts) {
         if (!version.equals(lastWrittenVersion)) {
@@ -75,12 +73,12 @@ final class PendingQuotaCharges {
     }
 
     /**
-     * Returns the usage to write: the charged usage, but at least the calculated usage and at most
-     * that plus the pending charges.
+     * Returns the usage to write to the quota's status: {@code charged}, clamped between {@code
+     * counted} and {@code counted + unsettled}.
      *
-     * @param counted the calculated usage of every limited resource
-     * @param charged the usage in the quota's status; missing entries default to the calculated
-     *     usage
+     * @param counted the usage calculated from the informer caches
+     * @param charged the usage in the quota's status; missing entries default to {@code counted}
+     * @param unsettled the charges whose objects may not be in the caches yet
      */
     static ResourceAmounts reconcileUsage(
             ResourceAmounts counted, ResourceAmounts charged, ResourceAmounts unsettled) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts fabric8 objects to the JSON that quota evaluators read. For Pods, which are numerous,
- * and quotas, which change with every Pod, it converts only the fields that are used.
+ * Converts fabric8 objects to the JSON that quota evaluators read. Pods and ResourceQuotas are
+ * converted often, so only their relevant fields are copied.
  */
 final class QuotaJsonConverter {
 

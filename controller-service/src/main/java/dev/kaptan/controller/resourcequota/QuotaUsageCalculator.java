@@ -20,7 +20,7 @@ final class QuotaUsageCalculator {
     private final QuotaJsonConverter jsonConverter;
     private final ObjectCountInformers countInformers;
 
-    /** The informers of the resources whose usage is more than an object count. */
+    /** The informers for resources that quotas measure by more than object count, such as Pods. */
     private final Map<QuotaEvaluator, Informer<? extends HasMetadata>> measured =
             new LinkedHashMap<>();
 
@@ -50,8 +50,7 @@ final class QuotaUsageCalculator {
                 return null;
             }
             if (informer != null) {
-                // A scoped quota counts none, because scopes match only Pods and
-                // PersistentVolumeClaims.
+                // Use 0 for a scoped quota: scopes match only Pods and PersistentVolumeClaims.
                 int number =
                         quota.scopes().isEmpty()
                                 ? informer.store().inNamespace(namespace).size()

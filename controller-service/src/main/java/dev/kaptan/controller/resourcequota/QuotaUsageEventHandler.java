@@ -10,7 +10,7 @@ final class QuotaUsageEventHandler<T extends HasMetadata> implements InformerEve
 
     /** Receives usage events for objects in any namespace. */
     interface UsageListener {
-        /** Called for a new object, which admission has charged. */
+        /** Called for a new object, whose usage admission has already added to its quotas. */
         void onAdded(QuotaEvaluator evaluator, HasMetadata object);
 
         /** Called when an object is deleted or its usage changes. */

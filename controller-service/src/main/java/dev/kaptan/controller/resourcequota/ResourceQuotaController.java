@@ -140,10 +140,7 @@ public final class ResourceQuotaController implements ControlLoop {
                         : ObjectCountInformers.DISCOVERY_PERIOD);
     }
 
-    /**
-     * Writes the quota's status. Fails with a conflict if admission has updated it since it was
-     * read.
-     */
+    /** Writes the quota's status. Fails with a conflict if the quota changed since it was read. */
     private void write(ResourceQuota quota, ResourceAmounts hard, ResourceAmounts used) {
         var written =
                 context.client()
@@ -215,13 +212,14 @@ public final class ResourceQuotaController implements ControlLoop {
     }
 
     /**
-     * Records the charges that admission makes, and recalculates once their objects should exist.
+     * Records the usage that admission adds to a quota, and schedules a recalculation for when the
+     * admitted objects should exist.
      */
     private final class QuotaHandler implements InformerEventHandler<ResourceQuota> {
 
         /**
-         * Treats a newly seen quota's usage as pending charges, because its objects may still be in
-         * creation.
+         * Records a newly seen quota's whole usage as pending, because some of the admitted objects
+         * may not be stored yet.
          */
         @Override
         public void added(ResourceQuota quota) {

@@ -56,7 +56,7 @@ public final class ControllerRevisions {
         return null;
     }
 
-    /** Returns the template stored in a revision; an empty one if its data is something else. */
+    /** Returns the Pod template stored in a revision, or an empty template if there is none. */
     public PodTemplateSpec template(ControllerRevision revision) {
         if (json.convertValue(revision.getData(), Map.class).get("spec") instanceof Map<?, ?> spec
                 && spec.get("template") instanceof Map<?, ?> kept) {
@@ -72,8 +72,8 @@ public final class ControllerRevisions {
     }
 
     /**
-     * Builds a revision whose data is the strategic merge patch that restores the template, which
-     * {@code kubectl rollout undo} sends.
+     * Builds a revision for the template. Its data is the strategic merge patch that {@code kubectl
+     * rollout undo} sends to restore the template.
      */
     ControllerRevision build(
             HasMetadata owner, PodTemplateSpec template, long number, int collisions) {

@@ -16,10 +16,10 @@ import java.util.Objects;
 
 /** Computes the content hash of a Pod template. */
 public final class PodTemplateHash {
-    /** As upstream, omits vowels and look-alike characters, so that no hash spells a word. */
+    /** The characters of a hash. As upstream, omits vowels so that no hash spells a word. */
     private static final String SAFE_ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
-    /** The label with the hash on the Pods of a ReplicaSet; ignored when templates are compared. */
+    /** The template hash label on a ReplicaSet's Pods. Template comparisons ignore it. */
     public static final String LABEL = "pod-template-hash";
 
     private static final JsonMapper CANONICAL =

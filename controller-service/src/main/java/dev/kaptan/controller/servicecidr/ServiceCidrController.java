@@ -18,10 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Reconciles ServiceCIDRs. IPAddresses, of which there is one per Service, are listed only while a
- * ServiceCIDR is terminating.
- */
+/** Reconciles ServiceCIDRs. It lists IPAddresses only while a ServiceCIDR is terminating. */
 public final class ServiceCidrController implements ControlLoop {
 
     static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
@@ -33,8 +30,8 @@ public final class ServiceCidrController implements ControlLoop {
                     + "?labelSelector=ipaddress.kubernetes.io%2Fmanaged-by%3Dipallocator";
 
     /**
-     * How long a terminating ServiceCIDR is kept, as upstream, because API servers may still
-     * allocate IPs from it.
+     * How long a terminating ServiceCIDR is kept, because API servers may still allocate IPs from
+     * it. The value is upstream's.
      */
     private static final Duration DELETION_GRACE_PERIOD = Duration.ofSeconds(10);
 

@@ -27,7 +27,9 @@ final class ServiceCidrUsage {
 
     private ServiceCidrUsage() {}
 
-    /** Returns whether a Service has an IP that no other remaining ServiceCIDR contains. */
+    /**
+     * Returns whether a Service IP lies in this ServiceCIDR and in no other non-terminating one.
+     */
     static boolean isNeeded(
             ServiceCIDR cidr, Collection<ServiceCIDR> all, Collection<String> addresses) {
         var own = blocks(cidr).toList();

@@ -12,10 +12,7 @@ public final class ServiceEndpointRules {
 
     private ServiceEndpointRules() {}
 
-    /**
-     * Returns whether the Service selects Pods. Otherwise the user manages its endpoints, or it is
-     * of type ExternalName.
-     */
+    /** Returns whether the Service has a selector and is not of type ExternalName. */
     public static boolean selectsPods(Service service) {
         var selector = service.getSpec().getSelector();
         return selector != null
@@ -34,8 +31,8 @@ public final class ServiceEndpointRules {
     }
 
     /**
-     * Returns the Pod's endpoint IP, or null if it has none. A host-network Pod's loopback IP is
-     * excluded, because the API would reject all of the Service's endpoints.
+     * Returns the Pod's IP, or null if it has none or a loopback IP. A host-network Pod can have a
+     * loopback IP, which would make the Service's whole endpoints object invalid.
      */
     public static @Nullable String endpointIp(Pod pod) {
         var ip = pod.getStatus() == null ? null : pod.getStatus().getPodIP();

@@ -19,12 +19,12 @@ public final class TargetPortResolver {
     /**
      * A Service port resolved for a Pod.
      *
-     * @param name the Service port's name; empty if it is the only one
+     * @param name the Service port's name; empty if the port is unnamed
      */
     public record ResolvedPort(
             String name, String protocol, int port, @Nullable String appProtocol) {}
 
-    /** Returns the ports that the Pod serves; a named port that it lacks is omitted. */
+    /** Resolves the Service's target ports for a Pod, omitting named ports that the Pod lacks. */
     public static List<ResolvedPort> resolve(Pod pod, Service service) {
         var resolved = new ArrayList<ResolvedPort>();
         for (var port : service.getSpec().getPorts()) {

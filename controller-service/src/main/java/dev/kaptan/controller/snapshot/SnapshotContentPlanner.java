@@ -37,8 +37,8 @@ final class SnapshotContentPlanner {
     }
 
     /**
-     * Returns whether the content's snapshot is being deleted, or it is pre-provisioned and
-     * unbound. Otherwise a backup may still need the data.
+     * Returns whether the data should be deleted: the VolumeSnapshot is being deleted, or the
+     * VolumeSnapshotContent is pre-provisioned and unbound. Otherwise a backup may still need it.
      */
     private static boolean shouldDelete(SnapshotContentView content) {
         return content.isMarkedForDeletion()
@@ -58,7 +58,9 @@ final class SnapshotContentPlanner {
                         : removeFinalizer(content));
     }
 
-    /** Removes the finalizer of a content whose data has been deleted or is retained. */
+    /**
+     * Removes a VolumeSnapshotContent's finalizer, once its data is deleted or is to be retained.
+     */
     static SnapshotStep.Patch removeFinalizer(SnapshotContentView content) {
         var left = new ArrayList<>(content.object().getMetadata().getFinalizers());
         left.remove(SnapshotApiConstants.CONTENT_FINALIZER);

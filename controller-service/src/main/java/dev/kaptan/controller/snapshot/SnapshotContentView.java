@@ -65,10 +65,7 @@ public record SnapshotContentView(GenericKubernetesResource object) {
         return object.get("status", "error");
     }
 
-    /**
-     * Returns the UID of the bound snapshot; empty if any snapshot with the referenced name may
-     * bind.
-     */
+    /** Returns the UID of the bound VolumeSnapshot; empty if it is referenced only by name. */
     String snapshotUid() {
         return Objects.requireNonNullElse(object.get("spec", "volumeSnapshotRef", "uid"), "");
     }

@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Installs upstream's snapshot CRDs and a VolumeSnapshotClass {@code standard} for the built-in
- * StorageClass, and takes its snapshots. Steps that call a node run in a separate queue.
+ * Takes snapshots of volumes of the built-in StorageClass. It also installs upstream's snapshot
+ * CRDs and the VolumeSnapshotClass {@code standard}. Steps that call a node run in a separate
+ * queue.
  */
 public final class SnapshotController implements ControlLoop {
     private static final String CLASS = "standard";
@@ -33,7 +34,10 @@ public final class SnapshotController implements ControlLoop {
     private static final Duration INITIAL_SYNC_RETRY = Duration.ofMillis(100);
 
     private sealed interface SyncKey {
-        /** Syncs the CRDs and the class: at startup, and again after a deletion. */
+        /**
+         * The key for installing the CRDs and the VolumeSnapshotClass, at startup or after a
+         * deletion.
+         */
         record CrdsKey() implements SyncKey {}
 
         record SnapshotKey(ObjectKey key) implements SyncKey {}
@@ -163,8 +167,8 @@ public final class SnapshotController implements ControlLoop {
     }
 
     /**
-     * Returns whether a terminating snapshot has a content that the informer cache lacks, which
-     * would be leaked.
+     * Returns whether a terminating snapshot's VolumeSnapshotContent exists but is not in the
+     * informer cache yet. Finalizing the snapshot in that state would leak the content.
      */
     private boolean isContentMissingFromCache(SnapshotSyncState view) throws InterruptedException {
         var snapshot = view.snapshot();

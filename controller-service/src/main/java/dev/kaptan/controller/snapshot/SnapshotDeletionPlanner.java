@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Plans the removal of a deleted snapshot's finalizers once its data may be deleted, and of its
- * claim's finalizer once no snapshot is in progress. Has no side effects.
+ * Plans finalizer removal. A terminating VolumeSnapshot is released once its data may be deleted.
+ * Its source claim is released once no snapshot is in progress. Has no side effects.
  */
 final class SnapshotDeletionPlanner {
 

@@ -19,8 +19,8 @@ import java.util.Objects;
 final class SnapshotErrorPlanner {
 
     /**
-     * The minimum age of an error before it is replaced. Prevents an update loop with upstream's
-     * snapshot controller, which may also be running.
+     * The minimum age of a status error before it is replaced. Prevents an update loop with
+     * upstream's snapshot controller, which may also be running.
      */
     private static final Duration MIN_ERROR_AGE = Duration.ofSeconds(30);
 
@@ -78,7 +78,9 @@ final class SnapshotErrorPlanner {
         return holder != null && claim.getMetadata().getUid().equals(holder.getUid());
     }
 
-    /** Returns why no content can be created for the snapshot; null if one can. */
+    /**
+     * Returns why a VolumeSnapshotContent cannot be created for the snapshot, or null if it can.
+     */
     static @Nullable String ofCreation(SnapshotSyncState view) {
         var claim = view.claim();
         var snapshot = view.snapshot().key().name();

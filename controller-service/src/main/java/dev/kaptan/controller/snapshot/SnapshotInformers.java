@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The informers for snapshots and related objects, started once the CRDs exist. Classes and claims
- * are watched only from the first snapshot on.
+ * The informers for snapshots and related objects, started once the CRDs exist. The watches on
+ * VolumeSnapshotClasses and claims start only when the first snapshot appears.
  */
 final class SnapshotInformers {
     private final SharedInformers informers;
@@ -34,8 +34,10 @@ final class SnapshotInformers {
     private @Nullable Informer<GenericKubernetesResource> classes;
 
     /**
-     * @param enqueueSnapshot receives the snapshots whose plan may have changed
-     * @param enqueueContent receives the changed contents
+     * Creates the informers.
+     *
+     * @param enqueueSnapshot receives the keys of VolumeSnapshots that need a sync
+     * @param enqueueContent receives the keys of changed VolumeSnapshotContents
      */
     SnapshotInformers(
             SharedInformers informers,
@@ -66,7 +68,10 @@ final class SnapshotInformers {
                                 }));
     }
 
-    /** Returns whether all informers have synced. The first call starts watching classes. */
+    /**
+     * Returns whether all informers have synced. The first call starts the VolumeSnapshotClass
+     * informer.
+     */
     boolean synced() {
         var known = classes;
         if (known == null) {
@@ -87,7 +92,7 @@ final class SnapshotInformers {
         snapshots.store().list().forEach(each -> enqueueSnapshot.accept(ObjectKey.of(each)));
     }
 
-    /** Enqueues the snapshots that are taken of the claim or that it is restored from. */
+    /** Enqueues the snapshots of this claim, and the snapshot that is its data source. */
     private void changed(PersistentVolumeClaim claim) {
         var meta = claim.getMetadata();
         var source = claim.getSpec().getDataSource();
@@ -105,7 +110,7 @@ final class SnapshotInformers {
         return found == null ? null : new SnapshotContentView(found);
     }
 
-    /** Returns the state from which a snapshot is planned, or null if the snapshot was deleted. */
+    /** Collects the inputs for planning a snapshot's sync. Returns null if the snapshot is gone. */
     @Nullable SnapshotSyncState view(ObjectKey key, Instant now) {
         var found = snapshots.store().get(key);
         if (found == null || classes == null) {

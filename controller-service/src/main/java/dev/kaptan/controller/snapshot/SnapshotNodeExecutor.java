@@ -26,15 +26,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates, checks and deletes snapshots on nodes, and writes the results to the contents' status.
- * An unreachable node is retried every 30 seconds and does not block other nodes.
+ * Creates, checks and deletes snapshots on nodes, and writes each result to the
+ * VolumeSnapshotContent's status. An unreachable node is retried every 30 seconds and does not
+ * block other nodes.
  */
 final class SnapshotNodeExecutor {
     private static final int MAX_CALLS_PER_NODE = 4;
     private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration UNREACHABLE_RETRY_DELAY = Duration.ofSeconds(30);
 
-    /** The status codes of a proxy that cannot reach a node; 0 if there was no response at all. */
+    /** The HTTP status codes that mean that a node is unreachable; 0 means no response. */
     private static final Set<Integer> UNREACHABLE_CODES = Set.of(0, 502, 503, 504);
 
     private final NodeDirectoryClient directories;

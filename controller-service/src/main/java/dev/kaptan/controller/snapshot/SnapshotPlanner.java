@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Plans the binding of a VolumeSnapshot to its content. It uses the rules and messages of
- * upstream's snapshot controller, so that both can run without conflict. Has no side effects.
+ * Plans the binding of a VolumeSnapshot to its VolumeSnapshotContent. It uses the rules and
+ * messages of upstream's snapshot controller, so that both controllers can run without conflict.
+ * Has no side effects.
  */
 final class SnapshotPlanner {
     private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
@@ -36,8 +37,8 @@ final class SnapshotPlanner {
         }
         var content = view.content();
         if (content == null && view.snapshot().boundContent() != null) {
-            // Do not recreate the content: it would capture the volume's current data, not the
-            // original.
+            // Report an error: a recreated VolumeSnapshotContent would capture the volume's current
+            // data, not the original.
             return SnapshotErrorPlanner.of(
                     view, "SnapshotContentMissing", "VolumeSnapshotContent is missing");
         }
@@ -76,7 +77,7 @@ final class SnapshotPlanner {
                 : List.of(SnapshotStep.Patch.ofFinalizers(object, finalizers));
     }
 
-    /** Binds a pre-provisioned content if it references this snapshot. */
+    /** Binds a pre-provisioned VolumeSnapshotContent if it references this snapshot. */
     private static List<SnapshotStep> bindPreProvisioned(SnapshotSyncState view) {
         var snapshot = view.snapshot();
         var content = view.content();
@@ -229,7 +230,7 @@ final class SnapshotPlanner {
                         reference(snapshot)));
     }
 
-    /** Copies the content's status to the snapshot. */
+    /** Copies the VolumeSnapshotContent's status to the VolumeSnapshot. */
     private static List<SnapshotStep> updateStatus(
             VolumeSnapshotView snapshot, SnapshotContentView content) {
         var status = new LinkedHashMap<String, @Nullable Object>();

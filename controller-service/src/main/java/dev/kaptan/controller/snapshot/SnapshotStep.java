@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 
-/** One action in the plan for a snapshot or its content. */
+/** One action in the plan for a VolumeSnapshot or a VolumeSnapshotContent. */
 sealed interface SnapshotStep {
 
     /**
@@ -26,7 +26,7 @@ sealed interface SnapshotStep {
     /** Creates a VolumeSnapshotContent, unless it already exists. */
     record Create(Map<String, ?> content) implements SnapshotStep {}
 
-    /** Deletes a VolumeSnapshotContent, which its finalizer protects until the data is deleted. */
+    /** Deletes a VolumeSnapshotContent. Its finalizer keeps it until the data is deleted. */
     record Delete(SnapshotContentView content) implements SnapshotStep {}
 
     /** Records an Event. */
@@ -44,9 +44,11 @@ sealed interface SnapshotStep {
     /** Starts or continues copying a volume on its node. */
     record CreateOnNode(SnapshotContentView content) implements NodeStep {}
 
-    /** Checks that a node has the snapshot that a content names. */
+    /** Checks that the snapshot that a VolumeSnapshotContent refers to exists on its node. */
     record CheckOnNode(SnapshotContentView content) implements NodeStep {}
 
-    /** Deletes the data on the node, then removes the content's finalizer. */
+    /**
+     * Deletes the snapshot's data on the node, then removes the VolumeSnapshotContent's finalizer.
+     */
     record DeleteOnNode(SnapshotContentView content) implements NodeStep {}
 }

@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The state from which a snapshot is planned.
+ * The inputs for planning one sync of a VolumeSnapshot.
  *
- * @param content the content with the expected name, or null
+ * @param content the snapshot's VolumeSnapshotContent, or null
  * @param classes all VolumeSnapshotClasses
  * @param claim the source claim, or null
  * @param volume that claim's volume, or null
@@ -47,7 +47,7 @@ record SnapshotSyncState(
                 .orElse(null);
     }
 
-    /** Returns this driver's default classes. */
+    /** Returns the default VolumeSnapshotClasses of the built-in directory driver. */
     List<GenericKubernetesResource> defaultClasses() {
         return classes.stream()
                 .filter(SnapshotSyncState::isOurs)
@@ -71,8 +71,9 @@ record SnapshotSyncState(
     }
 
     /**
-     * Returns whether the snapshot belongs to the directory driver. Without a content, class or
-     * volume to decide by, true only if no other driver has a VolumeSnapshotClass.
+     * Returns whether the snapshot belongs to the built-in directory driver, judging by its
+     * VolumeSnapshotContent, class or volume. If none of them exists, returns true only if no other
+     * driver has a VolumeSnapshotClass.
      */
     boolean isOurs() {
         if (content != null) {

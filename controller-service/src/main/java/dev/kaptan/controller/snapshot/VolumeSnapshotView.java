@@ -11,7 +11,7 @@ import java.util.Map;
 /** A typed read-only view of a VolumeSnapshot. */
 public record VolumeSnapshotView(GenericKubernetesResource object) {
 
-    /** Returns the key, which Events show as {@code NAMESPACE/NAME}. */
+    /** Returns the snapshot's namespace and name. */
     public ObjectKey key() {
         return ObjectKey.of(object);
     }
@@ -25,7 +25,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return object.get("spec", "source", "persistentVolumeClaimName");
     }
 
-    /** Returns the name of the pre-provisioned content, or null. */
+    /** Returns the name of the pre-provisioned VolumeSnapshotContent, or null. */
     @Nullable String preProvisionedContent() {
         return object.get("spec", "source", "volumeSnapshotContentName");
     }
@@ -40,7 +40,7 @@ public record VolumeSnapshotView(GenericKubernetesResource object) {
         return prepared == null ? "snapcontent-" + uid() : prepared;
     }
 
-    /** Returns the bound content's name from the status, or null. */
+    /** Returns the name of the bound VolumeSnapshotContent, or null. */
     public @Nullable String boundContent() {
         return object.get("status", "boundVolumeSnapshotContentName");
     }

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which owner a claim is deleted with (KEP-1847): its StatefulSet, a Pod that is scaled
- * down, or none.
+ * Applies the PVC retention policy (KEP-1847) by choosing each claim's owner: the StatefulSet, a
+ * Pod that is being scaled down, or none.
  */
 final class PvcRetentionPolicy {
     private PvcRetentionPolicy() {}
@@ -58,8 +58,8 @@ final class PvcRetentionPolicy {
     }
 
     /**
-     * Returns whether a claim is being deleted with an earlier Pod of that name, so that a new Pod
-     * must not use it.
+     * Returns whether a claim is terminating or is owned by an earlier Pod with this name. A new
+     * Pod must not use such a claim.
      */
     static boolean isStale(String pod, PersistentVolumeClaim claim) {
         return OwnerReferences.isTerminating(claim)

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reconciles StatefulSets: claims Pods and ControllerRevisions, then computes and executes a plan.
+ * Reconciles StatefulSets: adopts Pods and ControllerRevisions, then computes and executes a plan.
  */
 public final class StatefulSetController implements ControlLoop {
     private static final int WORKERS = 8;
@@ -82,8 +82,8 @@ public final class StatefulSetController implements ControlLoop {
             return ReconcileResult.done();
         }
         var selector = set.getSpec().getSelector();
-        // Skip a terminating StatefulSet: re-adopting its orphaned claims would delete data, and
-        // recreating its revision would restart Pods later.
+        // Skip a terminating StatefulSet. Re-adopting its orphaned PVCs would delete their data,
+        // and recreating its ControllerRevision would restart its Pods later.
         if (LabelSelectors.isEmpty(selector) || OwnerReferences.isTerminating(set)) {
             return ReconcileResult.done();
         }
@@ -183,7 +183,7 @@ public final class StatefulSetController implements ControlLoop {
         return pods.writer().create(set, desired);
     }
 
-    /** Adds the identity labels to an adopted Pod. */
+    /** Adds the pod-name and pod-index labels if an adopted Pod lacks them. */
     private void ensureIdentityLabels(StatefulSet set, Pod pod) {
         var desired =
                 StatefulSetPodFactory.identity(
@@ -201,7 +201,7 @@ public final class StatefulSetController implements ControlLoop {
         }
     }
 
-    /** Enqueues the StatefulSets that may be waiting for this deletion to recreate a Pod. */
+    /** Enqueues the StatefulSets that may be unable to recreate a Pod until this claim is gone. */
     private void onClaimDeleted(PersistentVolumeClaim last) {
         for (var set : sets.store().inNamespace(last.getMetadata().getNamespace())) {
             if (!set.getSpec().getVolumeClaimTemplates().isEmpty()

@@ -14,20 +14,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Decides which of a StatefulSet's Pods to create and delete next. Reads only a snapshot, never the
- * API.
- */
+/** Decides which of a StatefulSet's Pods to create and delete next. Makes no API calls. */
 final class StatefulSetPlanner {
-    /** The maximum number of Pods created in one sync; the API accepts any replica count. */
+    /** The maximum number of Pods created in one sync. */
     static final int BURST = 500;
 
     private final StatefulSetSyncState state;
 
-    /** The existing Pods whose ordinal is in range, keyed by ordinal minus the start ordinal. */
+    /** The existing Pods among the desired replicas, keyed by ordinal minus the start ordinal. */
     private final Map<Integer, Pod> replicas = new HashMap<>();
 
-    /** The Pods whose ordinal is out of range, highest first. */
+    /** The Pods to scale down, highest ordinal first. */
     private final List<Pod> condemned;
 
     private final List<Pod> delete = new ArrayList<>();
@@ -68,8 +65,8 @@ final class StatefulSetPlanner {
     }
 
     /**
-     * Creates missing Pods and deletes terminated ones. Returns whether scale-down may proceed;
-     * OrderedReady waits until all Pods are available.
+     * Creates missing Pods and deletes terminated ones. Returns whether scale-down may proceed,
+     * which under OrderedReady requires all Pods to be available.
      */
     private boolean createMissing() {
         for (int i = 0; i < state.replicas() && create.size() < BURST; i++) {
@@ -91,7 +88,7 @@ final class StatefulSetPlanner {
         return pod == null || OwnerReferences.isTerminating(pod) || !state.isAvailable(pod);
     }
 
-    /** Deletes the Pods that are out of range. Returns whether a rollout may proceed. */
+    /** Deletes the Pods beyond the desired replicas. Returns whether a rollout may proceed. */
     private boolean scaleDown() {
         if (!state.isOrdered()) {
             condemned.stream()
@@ -114,7 +111,7 @@ final class StatefulSetPlanner {
         return false;
     }
 
-    /** Returns the unhealthy condemned Pod with the lowest ordinal, or null. */
+    /** Of the Pods to scale down, returns the unhealthy one with the lowest ordinal, or null. */
     private @Nullable Pod firstUnhealthy() {
         for (var pod : condemned.reversed()) {
             if (!state.isHealthy(pod)) {
@@ -151,8 +148,8 @@ final class StatefulSetPlanner {
     }
 
     /**
-     * Deletes outdated Pods within {@code maxUnavailable}. Unready ones go first, so that broken
-     * Pods cannot block a rollback.
+     * Deletes as many outdated Pods as {@code maxUnavailable} allows. Deletes unready Pods first,
+     * so that they cannot block a rollback.
      */
     private void replaceWithin(int maxUnavailable) {
         var outdated =

@@ -47,7 +47,7 @@ final class StatefulSetPodFactory {
         return template.getMetadata().getName() + "-" + set.getMetadata().getName() + "-" + ordinal;
     }
 
-    /** A claim template replaces a volume of the same name in the Pod template. */
+    /** Returns a Pod's volumes. A claim template overrides a template volume of the same name. */
     private static List<Volume> volumes(StatefulSet set, PodTemplateSpec template, int ordinal) {
         var volumes = new ArrayList<Volume>();
         for (var claim : set.getSpec().getVolumeClaimTemplates()) {

@@ -46,10 +46,7 @@ final class StatefulSetPvcControl {
         return true;
     }
 
-    /**
-     * Recreates claims that were deleted while their Pod is pending, which would otherwise wait
-     * forever.
-     */
+    /** Recreates the deleted claims of pending Pods, which could otherwise never start. */
     void recreateMissingClaims(StatefulSetSyncState state) {
         for (var pod : state.pods()) {
             int ordinal = PodOrdinal.of(state.set(), pod);

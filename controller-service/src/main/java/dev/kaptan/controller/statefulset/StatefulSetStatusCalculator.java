@@ -18,7 +18,8 @@ final class StatefulSetStatusCalculator {
     /**
      * Returns the status after a sync.
      *
-     * @param currentDeleted how many Pods of the current revision this sync deletes for the rollout
+     * @param currentDeleted how many Pods of {@code currentRevision} this sync deletes to update
+     *     them
      */
     static StatefulSetStatus of(StatefulSetSyncState state, int currentDeleted) {
         var before = state.set().getStatus();
@@ -52,7 +53,7 @@ final class StatefulSetStatusCalculator {
         return (int) pods.stream().filter(matching).count();
     }
 
-    /** Returns null for 0, because upstream omits such counts. */
+    /** Converts 0 to null, because upstream omits zero counts from the status. */
     private static @Nullable Integer nonZero(int count) {
         return count == 0 ? null : count;
     }

@@ -14,10 +14,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The state from which a StatefulSet's sync is planned.
+ * The inputs for planning one sync of a StatefulSet.
  *
  * @param current the name of the revision from before the rollout
- * @param update the name of the current template's revision
+ * @param update the name of the revision that is being rolled out
  */
 record StatefulSetSyncState(
         StatefulSet set, List<Pod> pods, String current, String update, Instant now) {
@@ -40,10 +40,7 @@ record StatefulSetSyncState(
         return spec().getOrdinals() == null ? 0 : orDefault(spec().getOrdinals().getStart(), 0);
     }
 
-    /**
-     * Returns whether the ordinal belongs to a desired replica. Subtracts to avoid integer
-     * overflow.
-     */
+    /** Returns whether the ordinal belongs to a desired replica. */
     boolean isInRange(int ordinal) {
         return startOrdinal() <= ordinal && ordinal - startOrdinal() < replicas();
     }

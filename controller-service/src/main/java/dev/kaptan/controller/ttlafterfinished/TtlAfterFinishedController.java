@@ -62,7 +62,7 @@ public final class TtlAfterFinishedController implements ControlLoop {
         if (end.isAfter(now)) {
             return ReconcileResult.requeueAfter(Duration.between(now, end));
         }
-        // Bypass the informer cache, because a user may have just extended the TTL.
+        // Read the Job from the API server, because a user may have just extended its TTL.
         var fresh = context.client().resource(job).get();
         if (fresh != null
                 && fresh.getMetadata().getUid().equals(job.getMetadata().getUid())

@@ -40,8 +40,8 @@ final class ProtectionFinalizers {
     }
 
     /**
-     * Returns whether a scheduled Pod uses the claim. Unscheduled Pods cannot start with a
-     * terminating claim.
+     * Returns whether a scheduled Pod uses the claim. Unscheduled Pods are ignored, because they
+     * cannot start with a terminating claim.
      */
     static boolean isUsed(PersistentVolumeClaim claim, Collection<Pod> pods) {
         return pods.stream()

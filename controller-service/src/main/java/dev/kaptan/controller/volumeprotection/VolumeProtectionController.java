@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reconciles the protection finalizers of PersistentVolumeClaims and PersistentVolumes. Before
- * removing claims' finalizers, it lists their namespace's Pods from the API server once.
+ * Reconciles the protection finalizers of PersistentVolumeClaims and PersistentVolumes. Before it
+ * removes a claim's finalizer, it confirms with the API server that no Pod uses the claim.
  */
 public final class VolumeProtectionController implements ControlLoop {
     private final KubernetesClient claimsClient;

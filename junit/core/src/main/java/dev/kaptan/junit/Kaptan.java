@@ -45,8 +45,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class Kaptan implements AutoCloseable {
     /**
-     * The Java release that all other packages need. This package loads on Java 17 to report a
-     * clear error, so it must not upcast their classes: the verifier would load them.
+     * The minimum Java version. This package must still load on Java 17 to report a clear error, so
+     * it must not upcast classes from other packages: the bytecode verifier would load them.
      */
     private static final int MIN_JAVA_VERSION = 21;
 
@@ -56,8 +56,8 @@ public final class Kaptan implements AutoCloseable {
     private final AdvanceableClock clock = new AdvanceableClock();
 
     /**
-     * Shared by this cluster's clients, because object readers are created on first use. Each
-     * cluster has its own, because tests may map one kind to different classes.
+     * The serializer that this cluster's clients share, to reuse its cached object readers. It is
+     * not static, because tests may map one kind to different classes.
      */
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
@@ -70,8 +70,8 @@ public final class Kaptan implements AutoCloseable {
 
     private Kaptan(KaptanOptions options) {
         var http = LoopbackServer.bind();
-        // Create the client concurrently, because the JVM's first one is slow. Use a new thread,
-        // which inherits the context class loader that fabric8 needs.
+        // Create the client in the background, because a JVM's first client is slow to create. Use
+        // a new thread, which inherits the context class loader that fabric8 needs.
         var connection =
                 CompletableFuture.supplyAsync(
                         () -> InProcessClusterComponents.connect(LoopbackServer.url(http)),
@@ -158,7 +158,7 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * Creates another administrator client.
+     * Creates an administrator client for the given namespace.
      *
      * @param namespace the default namespace for requests that specify none
      * @return a new client, which is closed with the cluster at the latest

@@ -44,7 +44,7 @@ final class KaptanExtension
         store.put(ClusterOwner.class, new ClusterOwner(context.getUniqueId(), running));
     }
 
-    /** The test class whose completion closes the cluster. */
+    /** A cluster, and the ID of the JUnit context whose completion closes it. */
     private record ClusterOwner(String context, TestClassCluster running) {}
 
     private static void apply(Kaptan cluster, AnnotatedElement annotated, String namespace) {

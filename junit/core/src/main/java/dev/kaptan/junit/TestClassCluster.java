@@ -18,14 +18,14 @@ final class TestClassCluster {
         this.testClass = testClass;
     }
 
-    /** Returns the test class's instance without starting the cluster. */
+    /** Returns the cluster holder for a test class, without starting the cluster. */
     static TestClassCluster of(Class<?> testClass) {
         return ALL.computeIfAbsent(testClass, TestClassCluster::new);
     }
 
     /**
-     * Returns the instance that a class's tests use, or null if they are not annotated with {@link
-     * KaptanTest}.
+     * Returns the cluster holder that a class's tests use, or null if neither the class nor an
+     * enclosing class is annotated with {@link KaptanTest}.
      */
     static @Nullable TestClassCluster forTestClass(Class<?> testClass) {
         boolean inner = !Modifier.isStatic(testClass.getModifiers());
@@ -50,7 +50,7 @@ final class TestClassCluster {
         return running;
     }
 
-    /** Closes the cluster. If the class runs again, it gets a new one. */
+    /** Closes the cluster. If the test class runs again, it gets a new cluster. */
     synchronized void close() {
         ALL.remove(testClass, this);
         if (cluster != null) {

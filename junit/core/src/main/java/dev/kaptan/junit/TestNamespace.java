@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class TestNamespace {
     private static final AtomicLong NUMBERS = new AtomicLong();
 
-    /** Leaves space for a number within the 63 characters of a DNS label. */
+    /** Leaves space for a numeric suffix within the 63 characters of a namespace name. */
     private static final int MAX_PREFIX_LENGTH = 45;
 
     private final Kaptan cluster;

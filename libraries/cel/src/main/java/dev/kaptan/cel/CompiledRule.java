@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A validation rule with its compiled programs.
+ * A CEL validation rule with its compiled expressions.
  *
- * @param program null if the rule does not compile
+ * @param program the compiled rule, or null if it does not compile
  * @param error the compile error, or null
  * @param message the compiled {@code messageExpression}, if present and valid
  * @param messageError the compile error of {@code messageExpression}, or null

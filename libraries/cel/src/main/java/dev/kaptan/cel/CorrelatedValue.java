@@ -24,7 +24,9 @@ final class CorrelatedValue {
     private @Nullable Boolean same;
 
     /**
-     * @param old null if there is no old value or it cannot be correlated
+     * Pairs a value with its counterpart in the old object.
+     *
+     * @param old null if the old object has no identifiable counterpart
      * @param parent the enclosing value, or null at the root
      */
     CorrelatedValue(
@@ -42,7 +44,10 @@ final class CorrelatedValue {
         return old;
     }
 
-    /** Returns whether the value, or its nearest correlated ancestor, is unchanged. */
+    /**
+     * Returns whether the value is unchanged. If it has no old value, checks the nearest ancestor
+     * that has one.
+     */
     boolean isUnchanged() {
         CorrelatedValue nearest = this;
         while (nearest.old == null && nearest.parent != null) {

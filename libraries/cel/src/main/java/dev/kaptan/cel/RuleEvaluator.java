@@ -111,8 +111,8 @@ final class RuleEvaluator {
     }
 
     /**
-     * Returns the keys that correlate list elements with old ones, or an empty list if there are
-     * none.
+     * Returns a list's {@code x-kubernetes-list-map-keys}, or an empty list if it is not a map
+     * list.
      */
     private static List<String> mapKeys(RuleTree tree) {
         return tree.schema().path("x-kubernetes-list-type").asString("").equals("map")
@@ -232,8 +232,8 @@ final class RuleEvaluator {
     }
 
     /**
-     * Returns the result of the message expression if it is a non-empty single line, otherwise the
-     * static message.
+     * Returns the result of {@code messageExpression} if it is a non-empty single line, or else the
+     * rule's static message.
      */
     private String message(
             CompiledRule rule, Map<String, Object> variables, String path, String type) {

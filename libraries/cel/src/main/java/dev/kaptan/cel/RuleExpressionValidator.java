@@ -17,11 +17,11 @@ final class RuleExpressionValidator {
     private static final long MAX_REQUEST_BYTES = 3 * 1024 * 1024;
 
     /**
-     * The position of a schema within the CRD.
+     * The position of a subschema within the CRD.
      *
-     * @param cardinality its maximum number of occurrences in one object, or -1 if unbounded
-     * @param uncorrelatable the outermost path within which old and new values cannot be
-     *     correlated, or null
+     * @param cardinality how often a value can occur there in one object, or -1 if unbounded
+     * @param uncorrelatable the outermost enclosing path below which {@code oldSelf} is
+     *     unavailable, or null
      */
     private record SchemaLocation(
             String path, boolean resource, long cardinality, @Nullable String uncorrelatable) {
@@ -32,7 +32,10 @@ final class RuleExpressionValidator {
             return new SchemaLocation(path + step, embedded, cardinality, lost);
         }
 
-        /** Returns this location with its cardinality multiplied by the maximum element count. */
+        /**
+         * Returns this location with its cardinality multiplied by {@code maxItems} or {@code
+         * maxProperties}.
+         */
         SchemaLocation perElement(JsonNode most) {
             boolean bounded = cardinality >= 0 && most.isIntegralNumber();
             long product =

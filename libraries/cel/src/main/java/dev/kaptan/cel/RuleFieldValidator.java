@@ -6,7 +6,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** Validates the fields of a rule without compiling its expressions. */
+/**
+ * Validates the fields of an {@code x-kubernetes-validations} entry without compiling its
+ * expressions.
+ */
 final class RuleFieldValidator {
 
     private static final List<String> REASONS =

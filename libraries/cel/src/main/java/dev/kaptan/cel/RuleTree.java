@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rules of a schema and its nested schemas, pruned of branches without rules. Expressions are
- * compiled on first use.
+ * The CEL rules of a schema and its subschemas. Subschemas without rules are omitted, and
+ * expressions are compiled on first use.
  */
 final class RuleTree {
 
@@ -39,8 +39,10 @@ final class RuleTree {
     }
 
     /**
-     * @param rules the node that holds the rules: the schema itself or an entry of its {@code
-     *     allOf}
+     * Builds the rule tree for a schema, or returns null if it has no rules.
+     *
+     * @param rules the schema that declares the rules: {@code schema} itself or an entry of its
+     *     {@code allOf}
      */
     private static @Nullable RuleTree read(ObjectNode rules, ObjectNode schema, SchemaType type) {
         var tree = new RuleTree(schema, type, ValidationRule.of(rules));
@@ -109,8 +111,8 @@ final class RuleTree {
     }
 
     /**
-     * Returns the rules for the value itself. Two threads may compile them concurrently, with the
-     * same result.
+     * Returns the rules for this value, compiling them on first use. A race only compiles them
+     * twice.
      */
     List<CompiledRule> rules() {
         List<CompiledRule> known = compiled;

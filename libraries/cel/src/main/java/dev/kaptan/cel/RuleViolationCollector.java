@@ -8,7 +8,10 @@ import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects rule violations with upstream's messages. Ratcheted violations become warnings. */
+/**
+ * Collects rule violations with upstream's messages. Violations by unchanged values become warnings
+ * (ratcheting).
+ */
 final class RuleViolationCollector {
 
     private final List<Cause> causes = new ArrayList<>();
@@ -22,7 +25,10 @@ final class RuleViolationCollector {
         return warnings;
     }
 
-    /** Adds an evaluation error. As upstream, it shows the type instead of the value. */
+    /**
+     * Adds an error for a rule that could not be evaluated. As upstream, it shows the schema type
+     * instead of the value.
+     */
     void addEvaluationError(String path, String type, String detail) {
         var errors = new FieldErrors();
         errors.invalid(formatPath(path), type, detail);

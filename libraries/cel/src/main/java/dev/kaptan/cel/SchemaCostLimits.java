@@ -15,7 +15,7 @@ final class SchemaCostLimits {
     private static final long PER_RULE_LIMIT = 10_000_000;
     private static final long PER_SCHEMA_LIMIT = 100_000_000;
 
-    /** Rules below 1% of the limit are not reported as contributors to the total. */
+    /** The minimum cost for a rule to be named when a schema exceeds the total cost limit. */
     private static final long MIN_REPORTED_COST = PER_SCHEMA_LIMIT / 100;
 
     private static final int MAX_REPORTED_RULES = 4;
@@ -30,7 +30,9 @@ final class SchemaCostLimits {
         this.errors = errors;
     }
 
-    /** Adds an expression that may be evaluated {@code cardinality} times per object. */
+    /**
+     * Adds the cost of an expression that may be evaluated {@code cardinality} times per object.
+     */
     void add(String path, String name, long cost, long cardinality) {
         long all = Math.unsignedMultiplyHigh(cost, cardinality) == 0 ? cost * cardinality : -1;
         if (Long.compareUnsigned(all, PER_RULE_LIMIT) > 0) {

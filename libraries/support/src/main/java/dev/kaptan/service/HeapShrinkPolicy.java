@@ -9,8 +9,9 @@ import java.time.Duration;
  * a full GC, and an idle process never triggers one.
  *
  * <p>A GC is due when the process becomes idle, again after {@link #FOLLOW_UP_DELAY}, and
- * afterwards only if the heap has grown. It takes about 200 ms. A process with peers skips the GC
- * above {@link #MAX_HEAP_BYTES}, because they could consider it dead during a longer pause.
+ * afterwards only if the heap has grown. A GC takes about 200 ms. If other processes monitor this
+ * one, the GC is skipped above {@link #MAX_HEAP_BYTES}, because a longer pause could look like a
+ * failure.
  */
 final class HeapShrinkPolicy {
 
@@ -19,17 +20,24 @@ final class HeapShrinkPolicy {
 
     static final long MAX_HEAP_BYTES = 768L << 20;
 
-    /** Delay before the second GC; the store retains overwritten values for five to ten minutes. */
+    /**
+     * The delay before the second GC. It exceeds the five to ten minutes for which the state store
+     * retains overwritten values.
+     */
     static final Duration FOLLOW_UP_DELAY = Duration.ofMinutes(12);
 
-    /** A process counts as idle below 1/20 of a core; without load it uses about 1/100. */
+    /**
+     * A process counts as idle below 1/20 of a CPU core. A process without load uses about 1/100.
+     */
     private static final int IDLE_CPU_DIVISOR = 20;
 
     private final long maxHeapBytes;
     private final long idleBytes;
     private final @Nullable UsageSample last;
 
-    /** The time of the follow-up GC on the samples' clock; null if none is scheduled. */
+    /**
+     * The {@link System#nanoTime} at which the follow-up GC is due, or null if none is scheduled.
+     */
     private final @Nullable Long followUpAt;
 
     /**
@@ -59,7 +67,10 @@ final class HeapShrinkPolicy {
         return new HeapShrinkPolicy(MAX_HEAP_BYTES, 0, null, null);
     }
 
-    /** Like {@link #initial}, for a process that has no peers to notice its GC pauses. */
+    /**
+     * Like {@link #initial}, without a heap size limit. For a process that no other process
+     * monitors, so that long GC pauses are harmless.
+     */
     static HeapShrinkPolicy withoutPeers() {
         return new HeapShrinkPolicy(Long.MAX_VALUE, 0, null, null);
     }
@@ -73,7 +84,7 @@ final class HeapShrinkPolicy {
                 && (hasGrown(now) || followUpAt != null && now.nanos() - followUpAt >= 0);
     }
 
-    /** Returns the state after a check that found no GC due. */
+    /** Returns the next state when a sample did not trigger a GC. */
     HeapShrinkPolicy afterSample(UsageSample now) {
         return new HeapShrinkPolicy(
                 maxHeapBytes, Math.min(idleBytes, now.committedBytes()), now, followUpAt);

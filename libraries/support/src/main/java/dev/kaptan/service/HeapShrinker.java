@@ -11,10 +11,7 @@ import org.slf4j.LoggerFactory;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/**
- * Checks once a minute whether unused heap can be returned to the operating system, until it is
- * closed or the process exits.
- */
+/** Returns unused heap memory to the operating system. Checks once a minute until closed. */
 public final class HeapShrinker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeapShrinker.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -35,8 +32,8 @@ public final class HeapShrinker implements AutoCloseable {
     }
 
     /**
-     * Starts a shrinker without a heap size limit, for a process that has no peers to notice its GC
-     * pauses.
+     * Starts a shrinker that runs a GC regardless of heap size. Use it only if no other process
+     * could mistake a long GC pause for a failure.
      */
     public static HeapShrinker startWithoutPeers() {
         return new HeapShrinker(HeapShrinkPolicy.withoutPeers());

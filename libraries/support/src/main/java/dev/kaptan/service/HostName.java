@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads the host name from the kernel. {@link InetAddress#getLocalHost} also resolves the name, so
- * it fails or blocks on DNS if the name has no address.
+ * Reads the host name from the kernel. Avoids {@link InetAddress#getLocalHost}, which also resolves
+ * the name and can therefore fail or block on DNS.
  */
 public final class HostName {
 
@@ -22,7 +22,7 @@ public final class HostName {
         return read(KERNEL_HOSTNAME_FILE);
     }
 
-    /** Falls back to the resolver on systems other than Linux, which lack this file. */
+    /** Reads the host name from a /proc file, or from the resolver on systems without that file. */
     static String read(Path kernel) {
         try {
             var name = Files.readString(kernel).strip();

@@ -3,8 +3,8 @@ package dev.kaptan.service;
 import java.security.Security;
 
 /**
- * Configures the JVM's DNS cache. By default it caches successful lookups for 30 seconds and failed
- * ones for 10. A replaced Pod's name resolves to a new address sooner than that.
+ * Shortens the JVM's DNS caching. The defaults (30 seconds for successful lookups, 10 for failed
+ * ones) are too long, because a recreated Pod gets a new address within seconds.
  */
 public final class JvmDnsCacheSettings {
 

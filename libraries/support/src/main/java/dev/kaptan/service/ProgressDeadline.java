@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A deadline for work that grows with the data: it resets whenever the work makes progress, like a
- * Deployment's {@code progressDeadlineSeconds}. Not thread-safe.
+ * A deadline that resets whenever the work makes progress, like a Deployment's {@code
+ * progressDeadlineSeconds}. For work whose duration depends on the data size. Not thread-safe.
  */
 public final class ProgressDeadline {
 

@@ -20,11 +20,15 @@ public final class RetryingSocketBinder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RetryingSocketBinder.class);
 
     /**
-     * The initial retry interval; shorter than the startup of the first container on a new bridge.
+     * The initial retry interval. It is short, so that the server listens before the first
+     * container on a new bridge has started.
      */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    /** Retries slow down after five minutes, when the host probably has no container engine. */
+    /**
+     * The number of attempts (five minutes) before retries slow down. By then, the host probably
+     * has no container engine.
+     */
     private static final int FAST_ATTEMPTS = 3_000;
 
     private static final Duration SLOW_INTERVAL = Duration.ofSeconds(2);
@@ -52,7 +56,7 @@ public final class RetryingSocketBinder implements AutoCloseable {
         this.binder = binder;
     }
 
-    /** Makes the first attempt on the calling thread, and further ones in the background. */
+    /** Tries to bind on the calling thread, and retries in the background if that fails. */
     public static RetryingSocketBinder start(InetSocketAddress address, Binder binder) {
         var bind = new RetryingSocketBinder(address, binder);
         if (!bind.attempt(0)) {
@@ -87,7 +91,7 @@ public final class RetryingSocketBinder implements AutoCloseable {
         }
     }
 
-    /** Stops the server, or the attempts to start it. Idempotent. */
+    /** Stops the server, or stops retrying if it has not been bound yet. Idempotent. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -1,6 +1,6 @@
 package dev.kaptan.service;
 
-/** Describes a failure by its innermost cause, where TLS and I/O errors carry their reason. */
+/** Describes a failure by its root cause, which usually holds the reason for a TLS or I/O error. */
 public final class RootCause {
     private RootCause() {}
 

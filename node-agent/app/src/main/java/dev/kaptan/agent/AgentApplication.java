@@ -28,7 +28,7 @@ public final class AgentApplication {
     /**
      * Starts one of several agents on the same host.
      *
-     * @param host state shared by all of them; one agent must run the service proxy
+     * @param host the network state that these agents share; one of them must run the service proxy
      */
     public static ConfigurableApplicationContext start(SharedHostNetwork host, String... args) {
         var application =
@@ -38,7 +38,10 @@ public final class AgentApplication {
         return application.run(args);
     }
 
-    /** Returns the extra time a service may take to stop: an agent may terminate its Pods first. */
+    /**
+     * Returns the extra time that an agent needs to terminate its Pods when it stops. Zero for
+     * other services.
+     */
     public static Duration extraShutdownTimeout(ApplicationContext service) {
         return service.getBeanProvider(NodeShutdownManager.class).stream()
                 .map(NodeShutdownManager::maxDuration)

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A container as reported by the runtime.
  *
- * @param labels the labels from its spec, without the identity labels
+ * @param labels the labels from its {@link ContainerSpec}, without those that the runtime adds
  */
 public record Container(
         String id,

@@ -5,13 +5,13 @@ import java.util.Map;
 /**
  * The cgroup resources of a container.
  *
- * @param cpuShares its weight among its siblings, at least 2 (cgroup v1 scale: 1024 per CPU)
+ * @param cpuShares the relative CPU weight, at least 2 (cgroup v1 scale: 1024 per CPU)
  * @param cpuQuotaMicros CPU time per period; 0 for no limit
  * @param cpuPeriodMicros the length of the period; 0 without a limit
  * @param memoryLimitBytes 0 for no limit; swap is never granted
  * @param oomScoreAdjust -1000 (killed last) to 1000 (killed first)
- * @param hugePageBytes huge page limits by page size in bytes; 0 for unlisted sizes. Set once, and
- *     only if the engine has {@link RuntimeFeature#HUGE_PAGE_LIMIT}
+ * @param hugePageBytes huge page limits by page size in bytes; unlisted sizes get a limit of 0.
+ *     Applied only at creation, and only with {@link RuntimeFeature#HUGE_PAGE_LIMIT}
  */
 public record ContainerResources(
         long cpuShares,

@@ -26,9 +26,8 @@ public interface ContainerRuntime extends AutoCloseable {
     RuntimeInfo info();
 
     /**
-     * Sets the range of sandbox addresses, which is known only after the cluster has assigned one
-     * to the node. Until then, sandboxes without host networking fail with {@code
-     * ContainerRuntimeException.Kind.NETWORK}.
+     * Sets the node's Pod CIDR, from which sandboxes get their addresses. Until it is set, starting
+     * a sandbox without host networking fails with {@code ContainerRuntimeException.Kind.NETWORK}.
      */
     void updatePodCidr(String podCidr);
 
@@ -47,7 +46,7 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Removes a stopped sandbox. Idempotent. */
     void removeSandbox(String sandboxId);
 
-    /** Creates a container in a sandbox; returns its id. */
+    /** Creates a container in a sandbox and returns its ID. */
     String createContainer(String sandboxId, ContainerSpec spec);
 
     void startContainer(String containerId);
@@ -114,8 +113,8 @@ public interface ContainerRuntime extends AutoCloseable {
     StreamSession openAttach(String containerId, StreamOptions options);
 
     /**
-     * Connects to a TCP port on the sandbox's loopback address, which reaches servers that other
-     * Pods cannot. A refused connection is reported by {@link PortConnection#failure()}.
+     * Connects to a TCP port on the sandbox's loopback address, as port forwarding does. A refused
+     * connection is reported by {@link PortConnection#failure()}.
      */
     PortConnection openPort(String sandboxId, int port);
 
@@ -146,8 +145,8 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /**
      * Calls the listener with the ID of each changed sandbox or container until the subscription is
-     * closed. Events are only hints to relist: they may be lost, as happens on a reconnect, which
-     * is signaled by an empty ID.
+     * closed. Events may be lost, so treat them only as hints to relist. An empty ID means that
+     * anything may have changed, for example after a reconnect.
      */
     RuntimeEventSubscription onChange(Consumer<String> listener);
 

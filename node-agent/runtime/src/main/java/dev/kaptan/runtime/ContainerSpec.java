@@ -12,16 +12,16 @@ import java.util.stream.Stream;
  * The specification of a container to create.
  *
  * @param attempt 0 for the first instance of this name in the Pod, incremented on each restart
- * @param imageId the {@link Image#id()}, because the reference could change meanwhile
+ * @param imageId the {@link Image#id()}, which unlike a tag cannot move to another image
  * @param imageReference the reference from the Pod spec
  * @param command replaces the image's entrypoint; null keeps it
  * @param args replaces the image's command; null keeps it, unless {@code command} is given
- * @param workingDir null for the image's
- * @param stdinOnce stdin closes when the first attached client disconnects
- * @param stopSignal null for the image's
- * @param labels stored with the container in addition to the identity labels
- * @param targetContainerId ID of a container whose process namespace this one joins; null for its
- *     own, or the sandbox's if that is shared
+ * @param workingDir null for the image's default
+ * @param stdinOnce whether stdin closes when the first attached client disconnects
+ * @param stopSignal null for the image's default
+ * @param labels extra labels to store with the container
+ * @param targetContainerId the container whose process namespace this one joins; null to follow the
+ *     sandbox's setting
  * @param devices devices in addition to the default ones
  */
 public record ContainerSpec(
@@ -111,8 +111,8 @@ public record ContainerSpec(
     }
 
     /**
-     * Returns a copy with added devices and their mounts and variables, which replace variables of
-     * the same name.
+     * Returns a copy with additional devices, mounts and environment variables. A new variable
+     * replaces an existing one of the same name.
      */
     public ContainerSpec withDevices(
             List<EnvironmentVariable> variables, List<Mount> files, List<Device> more) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 
-/** The lifecycle state of a container. It only moves forward. */
+/** The lifecycle state of a container: created, then running, then exited. */
 public sealed interface ContainerState {
 
     /** Not started yet. */
@@ -36,8 +36,8 @@ public sealed interface ContainerState {
         }
 
         /**
-         * Returns the terminating signal, or null. It is derived from an exit code of 128 + n, as
-         * in shells, so a program that exits with such a code looks the same.
+         * Returns the signal that terminated the container, or null. Exit code 128 + n is read as
+         * signal n, even if the program chose that code itself.
          */
         public @Nullable Integer signal() {
             return exitCode > 128 && exitCode <= 192 ? exitCode - 128 : null;

@@ -8,7 +8,7 @@ import java.util.List;
  * An image on this node.
  *
  * @param id the {@code sha256:...} digest of its configuration
- * @param tags tagged references in their familiar form
+ * @param tags tagged references in short form, such as {@code nginx:1.27}
  * @param digests references with a digest
  * @param user the image's {@code user[:group]}, as names or numbers; null for root
  * @param stopSignal null for TERM

@@ -7,8 +7,6 @@ import java.io.InputStream;
 @FunctionalInterface
 public interface LayerReader {
 
-    /**
-     * @param layer an uncompressed tar archive; need not be read to the end
-     */
+    /** Reads one layer, which is an uncompressed tar archive. It need not be read to the end. */
     void read(InputStream layer) throws IOException;
 }

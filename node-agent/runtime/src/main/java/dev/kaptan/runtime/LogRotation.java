@@ -8,7 +8,7 @@ package dev.kaptan.runtime;
  */
 public record LogRotation(String maxSize, int maxFiles) {
 
-    /** The regular expression for a size. */
+    /** The regular expression for a valid {@code maxSize}. */
     public static final String SIZE = "[1-9]\\d*[kmg]?";
 
     public LogRotation {

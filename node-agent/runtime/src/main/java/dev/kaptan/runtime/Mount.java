@@ -15,13 +15,16 @@ public record Mount(
         Propagation propagation,
         boolean recursiveReadOnly) {
 
-    /** The mount propagation mode: which side sees the other's later submounts. */
+    /**
+     * The mount propagation mode, which controls whether new submounts are shared between host and
+     * container.
+     */
     public enum Propagation {
-        /** Neither side sees the other's mounts. */
+        /** Neither the host nor the container sees the other's new mounts. */
         NONE,
         /** The container sees the host's mounts. */
         HOST_TO_CONTAINER,
-        /** Both sides see each other's mounts. */
+        /** The host and the container see each other's new mounts. */
         BIDIRECTIONAL
     }
 

@@ -5,12 +5,13 @@ import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A connection to a server in a sandbox. Its input must be read, or the server blocks. */
+/**
+ * A connection to a server in a sandbox. The caller must read {@link #in()}, or the server blocks.
+ */
 public interface PortConnection extends AutoCloseable {
 
     /**
-     * Returns the data from the server; ends with the connection, immediately if nothing is
-     * listening.
+     * Returns the data from the server. The stream is empty if nothing is listening on the port.
      */
     InputStream in();
 

@@ -1,8 +1,9 @@
 package dev.kaptan.runtime;
 
 /**
- * An optional feature of an engine or host. Without it, a requested limit or protection is skipped
- * with a warning, and a privileged container or a named device is rejected.
+ * An optional feature of a container engine or host. If a feature is missing, limits and security
+ * profiles that need it are skipped with a warning. Privileged containers and CDI devices are
+ * rejected instead.
  */
 public enum RuntimeFeature {
     /** Processes may be protected from the out-of-memory killer (needs CAP_SYS_RESOURCE). */

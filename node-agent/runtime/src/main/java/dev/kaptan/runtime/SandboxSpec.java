@@ -15,7 +15,7 @@ import java.util.Map;
  * @param shareProcessNamespace whether containers see each other's processes
  * @param privileged whether any of its containers may be privileged
  * @param cgroupParent null for the engine's default
- * @param labels stored with the sandbox in addition to the identity labels
+ * @param labels extra labels to store with the sandbox
  * @param runtimeHandler the handler from the RuntimeClass; null for the engine's default
  */
 public record SandboxSpec(

@@ -67,7 +67,7 @@ public record SecurityContext(
                 null);
     }
 
-    /** The engine's defaults. */
+    /** Returns a security context with the container engine's defaults. */
     public static SecurityContext plain() {
         return new SecurityContext(
                 null, null, List.of(), false, false, List.of(), List.of(), false, null);

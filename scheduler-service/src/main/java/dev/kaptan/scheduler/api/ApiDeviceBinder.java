@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /**
  * Writes the allocation and {@code reservedFor} of ResourceClaims. If two schedulers allocate the
- * same device concurrently, the one whose write reaches the informer cache later releases it.
+ * same device concurrently, the scheduler whose write came second releases the device.
  */
 public final class ApiDeviceBinder implements DeviceBinder {
 
@@ -99,8 +99,8 @@ public final class ApiDeviceBinder implements DeviceBinder {
         }
 
         /**
-         * Waits until the informer cache has the written claim, so that its devices never appear
-         * free.
+         * Waits until the informer cache has the updated claim. Releasing the in-memory hold
+         * earlier would make its devices appear free.
          */
         private void awaitInCache(ResourceClaim written) {
             long sleep = 1;

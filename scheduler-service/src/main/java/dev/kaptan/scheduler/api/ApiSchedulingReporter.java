@@ -34,7 +34,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
     private final EventRecorder events;
     private final InstantSource clock;
 
-    /** Whether the missing permission to report has been logged. */
+    /** Whether a Forbidden response has been logged, so that the warning appears only once. */
     private final AtomicBoolean forbiddenLogged = new AtomicBoolean();
 
     public ApiSchedulingReporter(

@@ -26,13 +26,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Pre-binds a volume or sets the selected Node for each claim, then waits until the claims are
- * bound. Writes are conditional on the observed resourceVersion, so two Pods that share a claim
- * cannot assign it to different Nodes.
+ * Binds the PersistentVolumeClaims of a Pod. For each claim, it pre-binds a volume or sets the
+ * selected Node, then waits until all are bound. Writes are conditional on the resourceVersion, so
+ * two Pods that share a claim cannot assign it to different Nodes.
  */
 public final class ApiVolumeBinder implements VolumeBinder {
 
-    /** Upstream's {@code bindTimeoutSeconds}. */
+    /**
+     * How long to wait for claims to be bound, equal to upstream's default {@code
+     * bindTimeoutSeconds}.
+     */
     private static final Duration BIND_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration INITIAL_POLL_INTERVAL = Duration.ofMillis(20);

@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.List;
 
-/** Delegates binding to an interested extender, or otherwise to the API server. */
+/**
+ * Binds a Pod through a scheduler extender that handles it, or otherwise through the API server.
+ */
 public final class ExtenderBinder implements Binder {
     private final List<HttpExtender> extenders;
     private final Store<Pod> pods;

@@ -92,7 +92,7 @@ public final class ExtenderClient {
         }
     }
 
-    /** The timeout covers the whole exchange, including a slow response body. */
+    /** Sends the request and waits for the response. The timeout also covers reading the body. */
     private HttpResponse<byte[]> await(String url, HttpRequest request, long maxBytes) {
         try {
             return BoundedHttpCall.send(http, request, maxBytes, settings.timeout());

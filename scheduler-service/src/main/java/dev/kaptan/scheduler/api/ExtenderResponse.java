@@ -32,7 +32,10 @@ record ExtenderResponse(@Nullable Object body) {
         return String.valueOf(fields(body).getOrDefault(name, ""));
     }
 
-    /** Returns a map of strings. Node names keep their case. */
+    /**
+     * Returns a field of the response as a map of strings. Its keys keep their case, because they
+     * are Node names.
+     */
     Map<String, String> stringMap(String name) {
         var texts = new HashMap<String, String>();
         if (fields(body).get(name) instanceof Map<?, ?> map) {

@@ -89,7 +89,10 @@ public final class HttpExtender implements Extender {
         return rejections;
     }
 
-    /** Returns the scores. As upstream, a failed call is ignored. */
+    /**
+     * Returns the extender's weighted scores, or null if it does not score or the call fails (as
+     * upstream).
+     */
     @Override
     public long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible) {
         if (settings.prioritizeVerb().isEmpty()) {
@@ -138,7 +141,10 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    /** Builds a candidate from the extender's victims, which may be any Pods on the Node. */
+    /**
+     * Builds a preemption candidate from the victims that the extender chose, which must be Pods on
+     * the Node.
+     */
     private Candidate eviction(NodeInfo node, ExtenderResponse.Victims desired) {
         var victims =
                 node.pods().stream().filter(pod -> desired.uids().contains(pod.uid())).toList();

@@ -35,7 +35,7 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
     private final Store<StatefulSet> statefulSets;
     private final Store<ReplicationController> controllers;
 
-    /** Must be created before the informers start. */
+    /** Creates the lookup. Must be called before the informers start. */
     public InformerDefaultSelectorLookup(SharedInformers informers) {
         services = informers.of(Service.class).store();
         replicaSets = byUid(informers, ReplicaSet.class);

@@ -16,7 +16,7 @@ import java.util.Set;
 public final class InformerDisruptionBudgetLookup implements DisruptionBudgetLookup {
     private final Store<PodDisruptionBudget> budgets;
 
-    /** Must be created before the informers start. */
+    /** Creates the lookup. Must be called before the informers start. */
     public InformerDisruptionBudgetLookup(SharedInformers informers) {
         budgets = informers.of(PodDisruptionBudget.class).store();
     }

@@ -68,7 +68,10 @@ public final class ResourceClaimWriter {
         return patches.finalizers(claim, finalizers);
     }
 
-    /** Reverts whatever {@link #write} wrote. */
+    /**
+     * Undoes {@link #write}: removes the Pod from {@code reservedFor}, and clears a new allocation
+     * that no other Pod uses.
+     */
     void withdraw(ClaimAllocation written, String podUid) {
         var current = get(written.claim());
         if (current != null && ClaimReservations.contains(current, podUid)) {

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  *
  * @param nodes all Nodes, interleaved by zone
  * @param nodesByImage the number of Nodes that have each image
- * @param ownPodsByZone the number of Pods of the same owner in each zone
+ * @param ownPodsByZone the number of Pods in each zone that have the same owner as the Pod being
+ *     scheduled
  * @param podsWithAffinity the scheduled Pods with Pod affinity or anti-affinity terms
  * @param namespaceLabels the labels of each namespace
  */

@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts the Nodes that have each image. The counts are copied only after a change. */
+/**
+ * Counts the Nodes that have each image. Snapshots share one immutable copy of the counts until
+ * they change.
+ */
 final class NodeCountsByImage {
 
     private final Map<String, Integer> counts = new HashMap<>();

@@ -5,8 +5,9 @@ import dev.kaptan.scheduler.model.NodeInfo;
 import java.util.List;
 
 /**
- * A persistent (immutable) array of Nodes. Replacing a Node copies only its chunk and the chunk
- * index, about 150 references for 5,000 Nodes, so scheduling a Pod never copies the whole cluster.
+ * An immutable array of Nodes, stored in chunks. Replacing a Node copies only its chunk and the
+ * chunk index (about 150 references for 5,000 Nodes), so scheduling a Pod never copies the whole
+ * cluster.
  */
 public final class NodeTable {
 

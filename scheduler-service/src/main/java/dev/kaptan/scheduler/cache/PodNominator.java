@@ -28,8 +28,8 @@ final class PodNominator {
     }
 
     /**
-     * Returns the table with the nominated Pods that take precedence over this Pod added to their
-     * Nodes.
+     * Returns a copy of the table in which nominated Pods of equal or higher priority count as
+     * running on their Nodes.
      */
     NodeTable withNominatedPods(PodInfo pod, NodeTable table, Map<String, Integer> slots) {
         NodeTable reserved = table;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The few scheduled Pods whose affinity terms affect other Pods. Affinity checks use it to avoid
- * visiting all Pods.
+ * The scheduled Pods that have Pod affinity or anti-affinity terms. Affinity checks scan only these
+ * instead of all Pods.
  */
 final class PodsWithAffinity {
 
@@ -38,7 +38,7 @@ final class PodsWithAffinity {
         }
     }
 
-    /** Returns the Pods whose Nodes are in the cache. */
+    /** Returns each of these Pods with its Node, omitting Pods whose Node is not in the map. */
     List<ClusterSnapshot.PodOnNode> on(Map<String, NodeInfo> nodes) {
         List<ClusterSnapshot.PodOnNode> current = copy;
         if (current == null) {

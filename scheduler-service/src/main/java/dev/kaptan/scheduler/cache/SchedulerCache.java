@@ -17,8 +17,8 @@ import java.util.Set;
  * Caches Nodes, the Pods bound to them and assumed Pods (upstream's scheduler {@code Cache}).
  *
  * <p>An assumed Pod counts as bound until the API server confirms it, reports it on another Node,
- * or its binding fails. Assumptions never expire, because a late confirmation would find the
- * capacity given to another Pod.
+ * or its binding fails. Assumptions never expire, because a late binding could otherwise overcommit
+ * the Node.
  *
  * <p>Thread-safe. Every call takes microseconds.
  */
@@ -27,7 +27,7 @@ public final class SchedulerCache {
     private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> slots = new HashMap<>();
 
-    /** Every Pod that consumes Node resources, by UID, as last counted. */
+    /** All bound and assumed Pods, by UID. */
     private final Map<String, PodInfo> placed = new HashMap<>();
 
     private final Set<String> assumed = new HashSet<>();
@@ -101,8 +101,8 @@ public final class SchedulerCache {
     }
 
     /**
-     * Records that the API server reports the Pod on a Node. This adds the Pod, or confirms or
-     * corrects an assumption.
+     * Records that the API server reports a Pod as bound, replacing any assumed copy. Returns the
+     * resulting cluster events.
      */
     public synchronized Set<ClusterEvent> podBound(PodInfo pod) {
         @Nullable PodInfo before = placed.get(pod.uid());
@@ -135,7 +135,10 @@ public final class SchedulerCache {
         place(pod.boundTo(nodeName));
     }
 
-    /** Reverts an assumption, unless the API server has since confirmed it or deleted the Pod. */
+    /**
+     * Removes an assumed Pod whose binding failed. Does nothing if the Pod has since been confirmed
+     * as bound or deleted.
+     */
     public synchronized Set<ClusterEvent> forget(String uid) {
         return assumed.remove(uid) && remove(uid) ? Set.of(ClusterEvent.POD_FREED) : Set.of();
     }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Strict reader for one object of a configuration file. Unread fields and values of the wrong type
- * are errors, because they may have been meant to change scheduling.
+ * A strict reader for one object of a configuration file. Unknown fields and values of the wrong
+ * type are errors, so that a typo is not silently ignored.
  */
 final class ConfigObjectReader {
     private final String path;
@@ -69,7 +69,7 @@ final class ConfigObjectReader {
         return object == null ? null : new ConfigObjectReader(pathOf(name), object, configErrors);
     }
 
-    /** Returns the unparsed object, for a section that has an API type, or null if absent. */
+    /** Returns a nested object as a raw map, for conversion to an API type, or null if absent. */
     @Nullable Map<?, ?> raw(String name) {
         return value(name, Map.class, "an object");
     }

@@ -7,7 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * A topology spread constraint for Pods that define none. It counts the Pods of the same owner.
+ * A topology spread constraint for Pods that define none. It selects the Pods of the same Services
+ * and controller.
  *
  * @param required whether {@code whenUnsatisfiable} is {@code DoNotSchedule}
  */
@@ -15,7 +16,10 @@ public record DefaultSpreadConstraint(int maxSkew, String topologyKey, boolean r
     private static final List<String> TYPES = List.of("System", "List");
     private static final List<String> ACTIONS = List.of("DoNotSchedule", "ScheduleAnyway");
 
-    /** Returns the listed constraints, or null if the system defaults apply. */
+    /**
+     * Reads the {@code defaultConstraints} of {@code PodTopologySpread}. Returns null if {@code
+     * defaultingType} is {@code System}.
+     */
     static @Nullable List<DefaultSpreadConstraint> read(
             ConfigObjectReader args, ConfigErrors configErrors) {
         var type = args.text("defaultingType", "System");

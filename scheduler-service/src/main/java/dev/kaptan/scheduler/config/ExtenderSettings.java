@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * @param weight the multiplier for its scores
  * @param timeout the limit for each call, from the start of the request to the end of the response
  * @param nodeCacheCapable whether requests contain only Node names
- * @param managedResources it is called only for Pods that request one of these; if empty, for all
- *     Pods
+ * @param managedResources limits the extender to Pods that request one of these resources; empty
+ *     for all Pods
  * @param ignoredResources the managed resources that the scheduler does not check ({@code
  *     ignoredByScheduler})
  * @param ignorable whether scheduling continues while the extender is unavailable
@@ -39,7 +39,8 @@ public record ExtenderSettings(
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Paths of PEM files, or null if unset. Without a CA any server is trusted, as upstream does.
+     * The TLS settings of an extender. Each file is a PEM path, or null if unset. Without a CA
+     * file, any server is trusted, as upstream.
      */
     public record Tls(
             boolean insecure,
@@ -125,7 +126,7 @@ public record ExtenderSettings(
                 return parsed;
             }
         } catch (IllegalArgumentException malformed) {
-            // reported below
+            // Fall through to the same error as for a zero duration.
         }
         configErrors.invalid(
                 fields.pathOf("httpTimeout"), text, "must be a duration, such as 5s or 500ms");

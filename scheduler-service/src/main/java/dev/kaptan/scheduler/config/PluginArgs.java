@@ -42,7 +42,10 @@ public record PluginArgs(
      */
     public record InterPodAffinityArgs(int hardWeight, boolean ignoresPreferences) {}
 
-    /** Preemption considers this percentage of the Nodes, but at least the absolute number. */
+    /**
+     * The arguments of {@code DefaultPreemption}. It considers {@code percentage} percent of the
+     * Nodes, but at least {@code absolute} Nodes.
+     */
     public record DefaultPreemptionArgs(int percentage, int absolute) {}
 
     private static final int BIND_SECONDS = 600;

@@ -32,7 +32,9 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                     "postBind",
                     "multiPoint");
 
-    /** The default plugins and their weights, 0 for plugins that do not score. */
+    /**
+     * The default plugins with their score weights. The weight is 0 for plugins that do not score.
+     */
     private static final Map<String, Integer> STANDARD = standard();
 
     private static final Set<String> SCORING =

@@ -118,7 +118,7 @@ public record SchedulerConfig(
     }
 
     private static SchedulerConfig read(ConfigObjectReader file, ConfigErrors configErrors) {
-        // These fields are set by this service's properties or apply only to kube-scheduler.
+        // Ignore the process-level settings, which Kaptan configures elsewhere or does not have.
         file.ignore(
                 "apiVersion",
                 "kind",
@@ -171,7 +171,10 @@ public record SchedulerConfig(
                 PluginArgs.read(fields, configErrors));
     }
 
-    /** Requires profile names. The name is optional only if there is a single profile. */
+    /**
+     * Checks that the profiles have unique names. A single unnamed profile is named
+     * default-scheduler.
+     */
     private static void requireNames(List<Profile> profiles, ConfigErrors configErrors) {
         var seen = new HashMap<String, Integer>();
         for (int i = 0; i < profiles.size(); i++) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks devices in use: those of allocated claims in the informer cache, and those held for
- * in-flight allocations of this scheduler. Thread-safe.
+ * Tracks the devices in use: those allocated to ResourceClaims in the informer cache, and those
+ * that this scheduler holds in memory while it writes an allocation. Thread-safe.
  */
 final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim> {
 
@@ -30,7 +30,10 @@ final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim
     private final Map<String, Set<DeviceId>> held = new HashMap<>();
     private final Set<DeviceId> heldDevices = new HashSet<>();
 
-    /** Returns the exclusively allocated devices. Admin access is not exclusive. */
+    /**
+     * Returns the devices of an allocation, except those with admin access, which other claims may
+     * also use.
+     */
     static Set<DeviceId> exclusiveDevices(@Nullable AllocationResult allocation) {
         var devices = new HashSet<DeviceId>();
         if (allocation != null && allocation.getDevices() != null) {
@@ -106,8 +109,10 @@ final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim
     }
 
     /**
-     * Holds devices for claims, keyed by claim UID. Returns false if any device has been taken in
-     * the meantime.
+     * Holds devices in memory until their allocation is written. Returns false if one is already
+     * taken.
+     *
+     * @param devices the devices by claim UID
      */
     synchronized boolean hold(Map<String, Set<DeviceId>> devices) {
         boolean free = devices.values().stream().flatMap(Set::stream).noneMatch(this::isTaken);
@@ -134,8 +139,8 @@ final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim
     }
 
     /**
-     * Returns a device of the claim that another scheduler allocated to another claim first, or
-     * null.
+     * Returns a device of this claim that was allocated to another claim first, or null if there is
+     * none.
      */
     synchronized @Nullable String conflictingDevice(ResourceClaim claim) {
         String uid = claim.getMetadata().getUid();

@@ -51,8 +51,8 @@ final class AllocationResultFactory {
     }
 
     /**
-     * Lists the DeviceClass configurations first, so that drivers let the claim's configurations
-     * override them.
+     * Builds the allocation's configuration list. DeviceClass entries come first, so that the
+     * claim's own entries override them.
      */
     private static List<DeviceAllocationConfiguration> configurations(
             UnallocatedClaim claim, List<DeviceChoice> choices) {
@@ -114,8 +114,8 @@ final class AllocationResultFactory {
     }
 
     /**
-     * Returns a selector for the Nodes that can access all devices, or null for all Nodes. A
-     * selector with several terms cannot be merged with others, so such a claim is pinned to the
+     * Returns a selector for the Nodes that can access all chosen devices, or null for all Nodes.
+     * If a device's selector has several terms, it cannot be merged, so the result selects only the
      * chosen Node.
      */
     private static @Nullable NodeSelector nodeSelector(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ResourceClaim to reserve for a Pod.
  *
- * @param claim the claim as of Node selection
+ * @param claim the claim as it was when the scheduler selected the Node
  * @param allocation the devices to allocate, or null if the claim is already allocated
  */
 public record ClaimAllocation(ResourceClaim claim, @Nullable AllocationResult allocation) {}

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.device;
 
-/** Thrown when devices cannot be allocated on a Node. The message is upstream's. */
+/** Thrown when devices cannot be allocated on a Node. The messages match kube-scheduler's. */
 final class DeviceAllocationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -29,6 +29,8 @@ final class DeviceAllocator {
     private final Map<NodeDescription, Optional<String>> failureReasons = new IdentityHashMap<>();
 
     /**
+     * Creates an allocator for a Pod's claims.
+     *
      * @param taken tests whether a device is already allocated
      */
     DeviceAllocator(

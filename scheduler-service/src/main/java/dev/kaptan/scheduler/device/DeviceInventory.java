@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The devices of all ResourceSlices, from the newest generation of each pool. A lookup by Node is
- * linear in the Node's devices plus the devices that are not local to one Node.
+ * The devices of all ResourceSlices, from the newest generation of each pool. Node-local devices
+ * are indexed by Node; the others are checked on every lookup.
  */
 final class DeviceInventory {
 
@@ -34,7 +34,9 @@ final class DeviceInventory {
     private final Map<String, List<PooledDevice>> byNode = new HashMap<>();
     private final List<PooledDevice> multiNodeDevices = new ArrayList<>();
 
-    /** Keyed by driver and pool. A pool is parsed again only when its slices change. */
+    /**
+     * The parsed pools by {@code DRIVER/POOL}. A pool is parsed again only when its slices change.
+     */
     private final Map<String, ParsedPool> parsedPools = new HashMap<>();
 
     private record ParsedPool(List<ResourceSliceSpec> slices, List<LocatedDevice> devices) {}

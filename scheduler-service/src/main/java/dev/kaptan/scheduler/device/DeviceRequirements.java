@@ -11,8 +11,8 @@ import java.util.function.Function;
 /**
  * The requirements that a Pod's ResourceClaims place on its Node.
  *
- * @param rejection upstream's message if no Node can fit, otherwise null
- * @param nodeSelectors for each allocated claim with a node selector, its terms, one of which must
+ * @param rejection the reason why no Node can fit, or null
+ * @param nodeSelectors the node selector terms of each allocated claim; one term per claim must
  *     match
  * @param allocationFailure returns why the unallocated claims cannot be allocated on a Node, or
  *     null if they can

@@ -16,10 +16,13 @@ import java.util.function.Predicate;
  */
 final class DeviceSearch {
 
-    /** Upstream's AllocationResultsMaxSize. */
+    /** The maximum number of devices per claim (upstream's AllocationResultsMaxSize). */
     private static final int MAX_RESULTS = 32;
 
-    /** This many comparisons with chosen devices cost as much as checking one device. */
+    /**
+     * How many constraint or counter comparisons count as one step of the {@link
+     * DeviceSearchBudget}.
+     */
     private static final int COMPARISONS_PER_STEP = 8;
 
     /** A device chosen for a request. */
@@ -34,10 +37,14 @@ final class DeviceSearch {
     private final Map<ParsedDeviceRequest, Map<PooledDevice, Boolean>> selected =
             new IdentityHashMap<>();
 
-    /** The remaining counters of each pool before this search. */
+    /**
+     * Caches each pool's remaining counters, before subtracting the devices chosen in this search.
+     */
     private final Map<ResourcePool, Map<String, Quantity>> counters = new IdentityHashMap<>();
 
     /**
+     * Creates a search on one Node.
+     *
      * @param devices the devices that the Node can access
      * @param taken tests whether a device is already allocated
      */
@@ -91,8 +98,8 @@ final class DeviceSearch {
     }
 
     /**
-     * Returns the index to start searching from. An equivalent request starts after the devices of
-     * the previous one, which avoids trying equivalent permutations.
+     * Returns the index of the first device to try. If the request is equivalent to the previous
+     * one, the search continues after that request's devices, which avoids trying permutations.
      */
     private int startIndex(int claim, int request, ParsedDeviceRequest requestedDevices) {
         var requested = claims.get(claim);
@@ -183,7 +190,10 @@ final class DeviceSearch {
                 && (requestedDevices.admin() || isWithinCounters(device));
     }
 
-    /** Admin access may select devices in use, but each only once per claim. */
+    /**
+     * Returns whether a device can be chosen. A request with admin access may choose a device that
+     * another claim uses.
+     */
     private boolean isFree(int claim, ParsedDeviceRequest requestedDevices, PooledDevice device) {
         if (requestedDevices.admin()) {
             return !has(chosen.get(claim), device);

@@ -1,15 +1,15 @@
 package dev.kaptan.scheduler.device;
 
 /**
- * Limits the device search for one Pod, because some claims have too many combinations to try. One
- * step checks one device, in about 100 ns.
+ * Limits the work of the device search for one Pod, because some claims have too many combinations
+ * to try. Work is counted in steps; one step is one device check (about 100 ns).
  */
 final class DeviceSearchBudget {
 
     private static final long MAX_PER_POD = 2_000_000;
     private static final long MAX_PER_NODE = 200_000;
 
-    /** The CEL cost units, of about 50 ns each, that equal one step. */
+    /** How many CEL cost units (about 50 ns each) count as one step of the budget. */
     private static final long CEL_COST_PER_STEP = 2;
 
     private long left = MAX_PER_POD;

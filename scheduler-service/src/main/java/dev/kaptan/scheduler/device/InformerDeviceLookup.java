@@ -41,7 +41,10 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private long inventoryVersion = -1;
     private DeviceInventory inventory = DeviceInventory.EMPTY;
 
-    /** Must be created before the informers start and before other event handlers are added. */
+    /**
+     * Creates the lookup. Must be called before the informers start and before other event handlers
+     * are added.
+     */
     public InformerDeviceLookup(SharedInformers informers) {
         claims = informers.of(ResourceClaim.class).handle(allocatedDevices).store();
         slices =
@@ -175,7 +178,10 @@ public final class InformerDeviceLookup implements DeviceLookup {
         }
     }
 
-    /** Releases the devices held for a claim, after it was written or abandoned. */
+    /**
+     * Releases the devices that {@link #reserve} holds for a claim, once its allocation is written
+     * or abandoned.
+     */
     public void release(ResourceClaim claim) {
         allocatedDevices.release(claim.getMetadata().getUid());
     }
@@ -191,8 +197,8 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     /**
-     * Returns the Pod's claims that can be reallocated: those restricted to some Nodes and not
-     * reserved for any other consumer.
+     * Returns the Pod's claims that are worth deallocating: their devices are reachable only from
+     * some Nodes, and no other Pod has reserved them.
      */
     public List<ResourceClaim> deallocatableClaims(PodInfo pod) {
         return pod.rules().devices().stream()

@@ -97,7 +97,8 @@ record ParsedDeviceRequest(
     }
 
     /**
-     * Returns whether a constraint or configuration that lists these requests applies to this one.
+     * Returns whether this request is in a constraint's or configuration's {@code requests} list.
+     * An empty list includes all.
      */
     boolean isAmong(List<String> requests) {
         return requests.isEmpty() || requests.contains(request) || requests.contains(name);

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A device of a ResourceSlice. Caches selector results, which only a new slice can change. Not
- * thread-safe.
+ * A device of a ResourceSlice. It caches CEL selector results, which stay valid until the slice
+ * changes. Not thread-safe.
  */
 final class PooledDevice {
 
@@ -39,6 +39,8 @@ final class PooledDevice {
     private @Nullable CelDeviceVariable selectable;
 
     /**
+     * Creates a device.
+     *
      * @param nodeName the Node that the device is local to, or null
      * @param nodeSelector selects the Nodes that can access the device; null for all
      */
@@ -114,15 +116,18 @@ final class PooledDevice {
     }
 
     /**
-     * Returns an attribute by its fully qualified name, comparable with {@code equals}, or null if
-     * it has no single value.
+     * Returns the value of the attribute with this fully qualified name, or null if it is missing
+     * or not a scalar.
      */
     @Nullable Object attribute(String name) {
         @Nullable DeviceAttribute attribute = lookup(apiDevice.getAttributes(), name);
         return attribute == null ? null : value(attribute);
     }
 
-    /** Looks up an entry. Unqualified names belong to the driver's domain. */
+    /**
+     * Looks up an attribute or capacity by name. A key without a domain belongs to the driver's
+     * domain.
+     */
     private <T> @Nullable T lookup(@Nullable Map<String, T> entries, String name) {
         if (entries == null) {
             return null;
@@ -205,7 +210,10 @@ final class PooledDevice {
                 : attribute.getString();
     }
 
-    /** Wraps a version so that it never equals a string with the same text. */
+    /**
+     * Wraps a version attribute in a list, so that it never equals a string attribute with the same
+     * text.
+     */
     private static @Nullable Object version(@Nullable String text) {
         return text == null ? null : List.of(text);
     }

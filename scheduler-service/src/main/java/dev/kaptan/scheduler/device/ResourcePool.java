@@ -23,8 +23,10 @@ final class ResourcePool {
     private final List<PooledDevice> consumers = new ArrayList<>();
 
     /**
-     * @param problem why the pool is unusable, or null if it is usable; completes a message ending
-     *     in {@code is currently}
+     * Creates a pool.
+     *
+     * @param problem why the pool is unusable, worded to follow "resource pool NAME is currently";
+     *     null if it is usable
      * @param counters the shared counters, keyed by {@code SET/COUNTER}
      */
     ResourcePool(

@@ -21,8 +21,8 @@ public interface FilterPlugin {
     @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster);
 
     /**
-     * Returns whether the check depends on the existing Pods. If not, preemption prepares it only
-     * once.
+     * Returns whether the result of {@link #prepare} depends on other Pods. If it does not,
+     * preemption reuses it for every set of victims.
      */
     default boolean dependsOnPods() {
         return true;

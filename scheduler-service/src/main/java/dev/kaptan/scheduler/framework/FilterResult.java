@@ -25,7 +25,7 @@ public sealed interface FilterResult {
     /**
      * The Node fails the filter.
      *
-     * @param reasons user-facing messages, worded as upstream's to follow a Node count
+     * @param reasons user-facing messages in upstream's wording, such as "Insufficient cpu"
      * @param preemptionMayHelp whether evicting other Pods might make the Pod fit
      */
     record Rejected(List<String> reasons, boolean preemptionMayHelp) implements FilterResult {

@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.framework;
 
 /**
- * Decides how many feasible Nodes to find before scoring. The adaptive share shrinks from 50% to 5%
- * as the cluster grows (upstream's {@code percentageOfNodesToScore: 0}).
+ * Decides how many feasible Nodes to find before scoring (upstream's {@code
+ * percentageOfNodesToScore}).
  *
- * @param percentage 1 to 100, or 0 to adapt to the cluster size
+ * @param percentage 1 to 100, or 0 for a share that shrinks from 50% to 5% as the cluster grows
  */
 public record NodeSampling(int percentage) {
 

@@ -23,7 +23,7 @@ final class PdbViolationFinder {
      */
     static Set<String> violatingPods(Collection<PodInfo> pods, DisruptionBudgetLookup budgets) {
         Map<String, List<DisruptionBudget>> known = new HashMap<>();
-        // by identity, because two budgets may be equal
+        // Count the evictions per budget by identity, because two distinct budgets can be equal.
         var used = new IdentityHashMap<DisruptionBudget, Integer>();
         var broken = new HashSet<String>();
         for (var pod : pods) {

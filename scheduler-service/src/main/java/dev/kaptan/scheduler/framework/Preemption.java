@@ -184,7 +184,10 @@ public final class Preemption {
                 .toList();
     }
 
-    /** Minimizes the victims by reprieving, in order, each Pod that can stay. */
+    /**
+     * Returns the Pods that must be evicted. Starts with all lower-priority Pods and spares, in
+     * order, each one that can stay.
+     */
     private static List<PodInfo> victims(
             List<PreemptionFilter> rules,
             ClusterSnapshot cluster,
@@ -233,7 +236,8 @@ public final class Preemption {
     }
 
     private static long sumOfPriorities(List<PodInfo> victims) {
-        // Upstream's offset, so that a Pod with negative priority does not lower the sum.
+        // Add 2^31 to each priority, as upstream does, so that a negative priority cannot lower the
+        // sum.
         return victims.stream().mapToLong(pod -> pod.priority() + (1L << 31)).sum();
     }
 }

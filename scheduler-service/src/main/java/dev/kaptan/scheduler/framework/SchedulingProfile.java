@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * The scheduling behavior for one {@code .spec.schedulerName}.
  *
  * @param preemption null if preemption is disabled
- * @param defaults applies the profile's defaults to Pods that do not set their own
+ * @param defaults adds the profile's default topology spread constraints to a Pod that has none
  */
 public record SchedulingProfile(
         SchedulingAlgorithm schedulingAlgorithm,

@@ -17,7 +17,10 @@ public interface ScorePlugin {
     /** Returns the weight relative to other score plugins. */
     int weight();
 
-    /** Returns whether the plugin can distinguish between Nodes for this Pod. */
+    /**
+     * Returns false if all Nodes would get the same score for this Pod, so that the plugin can be
+     * skipped.
+     */
     boolean appliesTo(PodInfo pod, ClusterSnapshot cluster);
 
     /** Returns a score from 0 to {@link #MAX_SCORE} for each Node, in Node order. */

@@ -19,7 +19,8 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Applies scheduling decisions asynchronously, with bounded concurrency. A failed Pod is requeued
- * only after its failure is reported, so that a stale report cannot follow its next attempt.
+ * only after its failure is reported, so that the report cannot overwrite the result of its next
+ * attempt.
  */
 final class BindingCycle {
 
@@ -64,8 +65,8 @@ final class BindingCycle {
     }
 
     /**
-     * Binds the Pod's volumes and devices, then the Pod. Holds no permit while waiting, because
-     * provisioning can take minutes.
+     * Binds the Pod's volumes and devices, then the Pod. The wait for volumes does not count
+     * against the concurrency limit, because provisioning can take minutes.
      */
     private void bindWithClaims(QueuedPod queued, String nodeName, Reservation devices) {
         PodInfo pod = queued.pod();
@@ -162,10 +163,7 @@ final class BindingCycle {
         schedulingQueue.retry(pod.uid());
     }
 
-    /**
-     * Runs the work on the executor after waiting for a permit. API request timeouts bound the
-     * wait.
-     */
+    /** Runs the work on the executor. Blocks while the concurrency limit is reached. */
     private void runAsync(Runnable work) {
         permits.acquireUninterruptibly();
         executor.execute(() -> {

@@ -17,8 +17,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Thread-safe wrapper of the scheduling queue, shared by informers, binders and the loop. {@link
- * #take} blocks until the next Pod is due, so an idle scheduler never wakes.
+ * A thread-safe wrapper of the scheduling queue, shared by informers, binders and the scheduling
+ * loop. {@link #take} blocks until the next Pod is due, without polling.
  */
 final class BlockingSchedulingQueue {
 
@@ -48,8 +48,8 @@ final class BlockingSchedulingQueue {
     }
 
     /**
-     * Returns the wait in nanoseconds, unbounded for null. Adds a millisecond, so that the timer
-     * does not fire early.
+     * Returns the nanoseconds until the given time, plus 1 ms so that the wait does not end early.
+     * Null means forever.
      */
     private long nanosUntil(@Nullable Instant due) {
         return due == null

@@ -27,8 +27,8 @@ public interface DeviceBinder {
     @Nullable Reservation reserve(PodInfo pod, String nodeName);
 
     /**
-     * Deallocates claims that no other Pod uses, because their devices are on Nodes where this Pod
-     * does not fit. Blocks until the API server responds and never throws.
+     * Deallocates an unschedulable Pod's claims that no other Pod uses, so that they can be
+     * allocated on another Node. Blocks until the API server responds and never throws.
      */
     void releaseIdle(PodInfo pod);
 

@@ -124,8 +124,8 @@ public final class Scheduler {
 
     private void assumeAndBind(QueuedPod queued, String nodeName) {
         PodInfo pod = queued.pod();
-        // Assume the Pod before reserving devices, which would leak if assume() throws for an
-        // already bound Pod.
+        // Assume the Pod first: assume() throws for an already bound Pod, which would leak devices
+        // reserved before it.
         cluster.assume(pod, nodeName);
         @Nullable Reservation devices = null;
         try {

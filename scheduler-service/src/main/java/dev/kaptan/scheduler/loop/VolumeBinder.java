@@ -11,7 +11,7 @@ public interface VolumeBinder {
     /**
      * Binds the Pod's claims for the Node and blocks until they are bound, which can take minutes.
      *
-     * @param stillNeeded whether the Pod still needs them
+     * @param stillNeeded polled while waiting; false aborts the wait
      * @throws RuntimeException if binding fails; the message gives the reason
      */
     void bind(PodInfo pod, String nodeName, BooleanSupplier stillNeeded);

@@ -15,8 +15,8 @@ public record DisruptionBudget(
     }
 
     /**
-     * Returns whether evicting the Pod would consume the budget. An empty selector matches no Pods
-     * here.
+     * Returns whether evicting the Pod would consume the budget. As in upstream's preemption, an
+     * empty selector matches no Pods.
      */
     public boolean covers(PodInfo pod) {
         return !selector.requirements().isEmpty()

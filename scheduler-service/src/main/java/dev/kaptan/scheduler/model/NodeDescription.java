@@ -23,7 +23,8 @@ public record NodeDescription(
         Map<String, Long> images) {
 
     /**
-     * The Ready condition. A Node without one counts as ready, consistent with upstream's taints.
+     * The status of a Node's Ready condition. A Node without the condition counts as ready, because
+     * upstream does not taint it.
      */
     public enum Readiness {
         READY,

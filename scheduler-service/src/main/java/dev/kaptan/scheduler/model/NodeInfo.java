@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A Node with its Pods and their total requests. Immutable: a change copies only this Node. */
+/** A Node with its Pods and their total requests. Immutable: each change returns a copy. */
 public final class NodeInfo {
 
     private final NodeDescription description;

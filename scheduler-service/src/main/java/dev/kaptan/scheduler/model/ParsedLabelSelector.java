@@ -9,7 +9,7 @@ import java.util.Set;
 /** A label selector. All requirements must match, and an empty selector matches everything. */
 public record ParsedLabelSelector(List<SelectorRequirement> requirements) {
 
-    /** Matches nothing, because no value is in an empty set. */
+    /** A selector that matches nothing: it requires a value from an empty set. */
     public static final ParsedLabelSelector NOTHING =
             new ParsedLabelSelector(
                     List.of(

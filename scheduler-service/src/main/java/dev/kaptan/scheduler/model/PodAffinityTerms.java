@@ -5,9 +5,8 @@ import java.util.List;
 /**
  * A Pod's affinity terms, anti-affinity terms and topology spread constraints.
  *
- * @param requiredAffinity the required affinity terms, which must all match in the same topology
- *     domain
- * @param requiredAntiAffinity the required anti-affinity terms, none of which may match there
+ * @param requiredAffinity the required affinity terms, all of which must match
+ * @param requiredAntiAffinity the required anti-affinity terms, none of which may match
  * @param preferred the preferred affinity and anti-affinity terms
  * @param spread the topology spread constraints
  */

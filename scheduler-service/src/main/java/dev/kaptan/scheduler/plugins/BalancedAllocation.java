@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Prefers Nodes whose CPU and memory utilization would be similar, so that neither runs out while
- * the other is idle. The standard deviation of two fractions is half their difference.
+ * the other is idle. A lower standard deviation of the two utilizations scores higher.
  */
 public final class BalancedAllocation implements ScorePlugin {
 
@@ -24,7 +24,10 @@ public final class BalancedAllocation implements ScorePlugin {
         return 1;
     }
 
-    /** Pods without requests do not affect the balance. */
+    /**
+     * Returns false for a Pod without CPU and memory requests, which cannot change a Node's
+     * balance.
+     */
     @Override
     public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
         ComputeResourceAmounts requested = pod.demand().requests();

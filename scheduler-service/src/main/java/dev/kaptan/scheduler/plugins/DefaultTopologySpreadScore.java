@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Spreads the Pods of one owner over Nodes (max skew 3) and zones (max skew 5). Implements the
- * system default constraints of {@code PodTopologySpread}, weighted by the logarithm of the domain
- * count, but matches Pods by owner instead of by a derived selector.
+ * Spreads the Pods of one owner over Nodes (max skew 3) and zones (max skew 5). This implements the
+ * system default constraints of {@code PodTopologySpread}. Unlike upstream, it matches Pods by
+ * owner instead of by a derived label selector.
  */
 public final class DefaultTopologySpreadScore implements ScorePlugin {
 
@@ -68,7 +68,8 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
     }
 
     /**
-     * Gives the Node with the lowest raw score 100 and scales the others relative to the highest.
+     * Normalizes the scores so that the least crowded Node gets 100 and more crowded Nodes get
+     * less.
      */
     static long[] normalize(long[] crowding) {
         long least = Long.MAX_VALUE;

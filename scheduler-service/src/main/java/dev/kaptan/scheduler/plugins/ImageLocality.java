@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prefers Nodes that already have the Pod's images, weighted by size. Each image is scaled by the
- * fraction of Nodes that have it, so that Pods with a rare image do not pile up on one Node.
+ * Prefers Nodes that already have the Pod's images, weighted by image size. Each size is multiplied
+ * by the fraction of Nodes that have the image, so that Pods with a rare image do not pile up on
+ * one Node.
  */
 public final class ImageLocality implements ScorePlugin {
 

@@ -126,8 +126,8 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     /**
-     * Returns whether the Node satisfies all terms. The first Pod of a group with affinity to
-     * itself needs no existing match.
+     * Returns whether the Node satisfies all required affinity terms. A Pod that matches its own
+     * terms may be the first of its group and then needs no existing match.
      */
     private static boolean satisfiesAffinity(
             List<AffinityTerm> terms,

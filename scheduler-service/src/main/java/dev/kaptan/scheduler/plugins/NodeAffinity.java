@@ -23,7 +23,10 @@ public final class NodeAffinity implements FilterPlugin {
     private static final FilterResult REJECTED =
             FilterResult.unresolvable("node(s) didn't match Pod's node affinity/selector");
 
-    /** Upstream's reason for Nodes that a Pod excludes by name, as DaemonSet Pods do. */
+    /**
+     * The rejection for a Node that a {@code metadata.name} field requirement excludes, as for
+     * DaemonSet Pods.
+     */
     private static final FilterResult NOT_NAMED =
             FilterResult.unresolvable("node(s) didn't satisfy plugin(s) [NodeAffinity]");
 

@@ -25,7 +25,8 @@ public final class NodeResourcesFit implements FilterPlugin {
     /**
      * Creates the filter.
      *
-     * @param ignored the extended resources to ignore, and resource groups, which end with a slash
+     * @param ignored the extended resources to ignore; an entry that ends with a slash ignores a
+     *     whole resource group
      */
     public NodeResourcesFit(Set<String> ignored) {
         this.ignored = Set.copyOf(ignored);
@@ -79,7 +80,9 @@ public final class NodeResourcesFit implements FilterPlugin {
                         || insufficientExtended(requested, taken, total).isEmpty());
     }
 
-    /** A Pod without requests fits on an overcommitted node. */
+    /**
+     * Returns whether a request fits. A request of zero always fits, even on an overcommitted Node.
+     */
     private static boolean isSufficient(long requested, long taken, long total) {
         return requested == 0 || requested <= total - taken;
     }

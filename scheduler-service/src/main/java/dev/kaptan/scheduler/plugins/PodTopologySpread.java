@@ -66,9 +66,10 @@ public final class PodTopologySpread implements FilterPlugin {
     }
 
     /**
-     * The Pod limit per domain for one constraint.
+     * The Pod limit per topology domain for one constraint.
      *
-     * @param maxPods the maximum number of selected Pods in a domain before this Pod is added
+     * @param maxPods the most matching Pods that a domain may already have to accept the incoming
+     *     Pod
      */
     record DomainLimit(TopologySpreadCounts counts, long maxPods) {
 

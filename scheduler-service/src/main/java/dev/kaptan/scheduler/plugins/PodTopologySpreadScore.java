@@ -58,7 +58,7 @@ public final class PodTopologySpreadScore implements ScorePlugin {
         }
     }
 
-    /** A Node without the topology label scores 0. */
+    /** Sets the score to 0 for each Node that lacks the topology label of a constraint. */
     private static long[] withoutUnlabelled(
             long[] scores, List<SpreadConstraint> soft, List<NodeInfo> feasible) {
         for (int i = 0; i < scores.length; i++) {

@@ -9,8 +9,9 @@ record ResourceUtilization(long taken, long total) {
     private static final ResourceUtilization NOTHING = new ResourceUtilization(0, 0);
 
     /**
-     * @param useDefaultRequests whether containers without requests count with a small default
-     *     request
+     * Computes the utilization of one resource.
+     *
+     * @param useDefaultRequests whether containers without requests count as 100m CPU and 200 MB
      */
     static ResourceUtilization of(
             String name, PodResourceDemand demand, NodeInfo node, boolean useDefaultRequests) {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Applies a profile's default topology spread constraints to Pods that define none and have a
- * default selector.
+ * Applies a profile's default topology spread constraints to Pods that define none. Skips Pods that
+ * belong to no Service or controller.
  */
 public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
     private final List<DefaultSpreadConstraint> constraints;

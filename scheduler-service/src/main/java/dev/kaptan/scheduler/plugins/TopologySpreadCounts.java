@@ -17,8 +17,8 @@ import java.util.Map;
 record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> byDomain) {
 
     /**
-     * Counts the Pods, skipping Nodes that lack another constraint's topology key or are ineligible
-     * for the Pod.
+     * Counts the matching Pods per domain. Skips Nodes that lack the topology key of any
+     * constraint, or that {@code nodeAffinityPolicy} or {@code nodeTaintsPolicy} excludes.
      */
     static TopologySpreadCounts of(
             SpreadConstraint constraint,

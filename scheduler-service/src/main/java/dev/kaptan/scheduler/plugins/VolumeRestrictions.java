@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/**
- * Allows only one Pod at a time to use a {@code ReadWriteOncePod} claim. Only Pods with such a
- * claim require a scan of all other Pods.
- */
+/** Allows only one Pod at a time to use a {@code ReadWriteOncePod} claim. */
 public final class VolumeRestrictions implements FilterPlugin {
 
     private static final FilterResult TAKEN =

@@ -40,8 +40,8 @@ import java.util.function.UnaryOperator;
 /** Builds scheduling profiles from the configuration. */
 final class ProfileFactory {
     /**
-     * The filter that is enabled whenever TaintToleration is, because it anticipates the not-ready
-     * taints.
+     * The name of Kaptan's own NodeReady filter. Profiles enable and disable it together with
+     * TaintToleration.
      */
     private static final String READY = "NodeReady";
 
@@ -141,7 +141,8 @@ final class ProfileFactory {
     }
 
     /**
-     * Returns whether the profile's default spread constraints replace this system default plugin.
+     * Returns whether this is the built-in default spread plugin and the profile replaces it with
+     * its own {@code defaultConstraints}.
      */
     private static boolean isReplaced(ScorePlugin score, PluginArgs args) {
         return args.spread() != null && score instanceof DefaultTopologySpreadScore;

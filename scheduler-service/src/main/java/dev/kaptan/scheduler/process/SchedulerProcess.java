@@ -50,8 +50,8 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * The equivalent of kube-scheduler as a plain object. It starts scheduling once its informers have
- * synced and it is the leader. The API server may start after it.
+ * The equivalent of kube-scheduler, without any dependency on Spring. It starts scheduling once its
+ * informers have synced and it is the leader. It may be started before the API server.
  */
 public final class SchedulerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerProcess.class);
@@ -66,10 +66,10 @@ public final class SchedulerProcess implements AutoCloseable {
     private @Nullable Thread loop;
 
     /**
-     * Creates a scheduler, which makes no API calls before {@link #start}.
+     * Creates a scheduler, which makes no API calls before {@link #start}. The caller remains
+     * responsible for closing the client, the informers and the event recorder.
      *
      * @param election null to run without leader election
-     * @param client remains owned by the caller, as do {@code informers} and {@code events}
      */
     public SchedulerProcess(
             SchedulerSettings settings,
@@ -97,7 +97,8 @@ public final class SchedulerProcess implements AutoCloseable {
         var devices = new InformerDeviceLookup(informers);
         var config = settings.config();
         var extenders = extenders(config.extenders());
-        // Start the four informers for default selectors only if a profile needs them.
+        // Watch Services and Pod controllers only if a profile has default spread constraints,
+        // which need their selectors.
         var siblings =
                 config.listsDefaultSpreads()
                         ? new InformerDefaultSelectorLookup(informers)

@@ -1,4 +1,4 @@
 package dev.kaptan.scheduler.queue;
 
-/** The number of Pods in each sub-queue, under upstream's names. */
+/** The number of Pods in each sub-queue, named as in kube-scheduler. */
 public record QueueSizes(int active, int backoff, int unschedulable, int gated) {}

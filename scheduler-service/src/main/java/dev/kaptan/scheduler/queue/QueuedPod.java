@@ -9,9 +9,9 @@ import java.util.Comparator;
  * A Pod in the scheduling queue.
  *
  * @param attempts the number of scheduling attempts
- * @param firstQueuedAt when it was first queued
- * @param queuedAt when it entered its current sub-queue
- * @param sequence orders Pods queued at the same instant
+ * @param firstQueuedAt when the Pod was first queued
+ * @param queuedAt when the Pod entered its current sub-queue
+ * @param sequence a counter that orders Pods queued at the same instant
  */
 public record QueuedPod(
         PodInfo pod, int attempts, Instant firstQueuedAt, Instant queuedAt, long sequence) {

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * #retry}. Pods deleted in the meantime are dropped. Not thread-safe.
  */
 public final class SchedulingQueue {
-    /** Upstream's podInitialBackoffSeconds and podMaxBackoffSeconds. */
+    /** The defaults of kube-scheduler's podInitialBackoffSeconds and podMaxBackoffSeconds. */
     public static final Backoff DEFAULT_BACKOFF =
             Backoff.exponential(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
@@ -40,7 +40,7 @@ public final class SchedulingQueue {
     private final Map<String, QueuedPod> gated = new HashMap<>();
     private final Map<String, InFlightPod> inFlight = new HashMap<>();
 
-    /** The Pods in {@code active} and {@code backingOff}, by UID. */
+    /** The Pods in the active and backoff sub-queues, by UID. */
     private final Map<String, QueuedPod> ready = new HashMap<>();
 
     private final Map<ClusterEvent, Long> lastSeen = new EnumMap<>(ClusterEvent.class);
@@ -129,7 +129,7 @@ public final class SchedulingQueue {
         inFlight.remove(uid);
     }
 
-    /** Marks an in-flight Pod as unschedulable until one of these events occurs. */
+    /** Marks an in-flight Pod as unschedulable until an event in {@code requeueOn} occurs. */
     public void unschedulable(String uid, Set<ClusterEvent> requeueOn) {
         @Nullable InFlightPod inFlightPod = inFlight.remove(uid);
         if (inFlightPod == null) {
@@ -218,10 +218,10 @@ public final class SchedulingQueue {
     }
 
     /**
-     * A Pod in a scheduling attempt.
+     * A Pod that is being scheduled.
      *
-     * @param since events with a higher sequence number occurred during the attempt
-     * @param changed whether its requirements changed during the attempt
+     * @param since the queue's sequence number when the attempt began
+     * @param changed whether the Pod's requirements changed during the attempt
      */
     private record InFlightPod(QueuedPod pod, long since, boolean changed) {
 

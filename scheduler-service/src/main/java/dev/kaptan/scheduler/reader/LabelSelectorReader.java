@@ -29,8 +29,8 @@ public final class LabelSelectorReader {
     }
 
     /**
-     * Converts a selector and adds {@code matchLabelKeys} and {@code mismatchLabelKeys} with the
-     * Pod's own label values.
+     * Converts a selector. Adds a requirement for each of {@code matchLabelKeys} and {@code
+     * mismatchLabelKeys}, using the value of the Pod's own label.
      */
     static ParsedLabelSelector selector(
             @Nullable LabelSelector stated,

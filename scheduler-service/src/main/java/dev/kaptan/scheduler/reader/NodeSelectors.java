@@ -17,23 +17,20 @@ public final class NodeSelectors {
 
     private NodeSelectors() {}
 
-    /**
-     * Returns the terms, one of which a Node must match, or null if all Nodes can access the
-     * volume.
-     */
+    /** Returns the ORed node selector terms, or null if all Nodes can access the volume. */
     public static @Nullable List<ParsedNodeSelectorTerm> terms(
             @Nullable VolumeNodeAffinity affinity) {
         return affinity == null ? null : terms(affinity.getRequired());
     }
 
-    /** Returns the terms, one of which a Node must match, or null if all Nodes match. */
+    /** Returns the ORed node selector terms, or null if all Nodes match. */
     public static @Nullable List<ParsedNodeSelectorTerm> terms(@Nullable NodeSelector selector) {
         return selector == null
                 ? null
                 : selector.getNodeSelectorTerms().stream().map(NodeAffinityReader::term).toList();
     }
 
-    /** Returns the required terms, one of which a Node must match, or null if all Nodes match. */
+    /** Returns the ORed terms of the required node affinity, or null if all Nodes match. */
     public static @Nullable List<ParsedNodeSelectorTerm> required(@Nullable NodeAffinity affinity) {
         return NodeAffinityReader.required(affinity);
     }

@@ -75,7 +75,7 @@ final class PodAffinityReader {
                 .toList();
     }
 
-    /** Without namespaces or a namespace selector, the term applies to the Pod's own namespace. */
+    /** Converts a term. If it selects no namespaces, it applies to the Pod's own. */
     private AffinityTerm term(PodAffinityTerm stated) {
         boolean ownNamespace =
                 stated.getNamespaces().isEmpty() && stated.getNamespaceSelector() == null;

@@ -129,8 +129,8 @@ public final class PodReader {
     }
 
     /**
-     * Returns the scheduling gates. As upstream, a Pod is also gated until its generated
-     * ResourceClaims are created.
+     * Returns the Pod's scheduling gates, plus one gate for each ResourceClaim that has not been
+     * generated from its template yet.
      */
     private static List<String> gates(Pod pod) {
         var gates = new ArrayList<String>();

@@ -25,10 +25,7 @@ final class ResizeRequestsCalculator {
 
     private ResizeRequestsCalculator() {}
 
-    /**
-     * Returns a copy of the spec with the effective requests, or the spec itself if no resize is
-     * pending.
-     */
+    /** Returns the Pod spec with its effective requests, copied if a resize is pending. */
     static PodSpec of(Pod pod) {
         if (pod.getStatus() == null || isSettled(pod)) {
             return pod.getSpec();

@@ -8,7 +8,7 @@ import java.util.Set;
 /** Looks up the CSI attach limits of Nodes and the volumes that count toward them. */
 public interface CsiVolumeLimitLookup {
 
-    /** The limits for a cluster without CSI drivers. */
+    /** The lookup for a cluster without CSI drivers: it reports no volumes or limits. */
     CsiVolumeLimitLookup NONE =
             new CsiVolumeLimitLookup() {
                 @Override
@@ -27,7 +27,7 @@ public interface CsiVolumeLimitLookup {
                 }
             };
 
-    /** Returns the existing and to-be-provisioned volumes of a Pod's claims. */
+    /** Returns the CSI volumes of a Pod's claims, including those not yet provisioned. */
     Set<CsiVolumeId> volumesOf(PodInfo pod);
 
     /** Returns the volumes attached to a Node, including those that no Pod uses any more. */

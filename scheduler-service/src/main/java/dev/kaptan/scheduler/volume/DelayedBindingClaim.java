@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 /**
  * An unbound claim whose StorageClass uses {@code WaitForFirstConsumer}.
  *
- * @param candidates the available volumes and those pre-bound to the claim
- * @param hasCapacity tests whether the provisioner has capacity for another volume on a Node
+ * @param candidates the PersistentVolumes that are available or pre-bound to the claim
+ * @param hasCapacity tests whether the provisioner has capacity for the claim on a Node
  */
 public record DelayedBindingClaim(
         PersistentVolumeClaim claim,
@@ -34,7 +34,7 @@ public record DelayedBindingClaim(
         candidates = List.copyOf(candidates);
     }
 
-    /** Returns the Node selected by an earlier attempt, or null. */
+    /** Returns the Node in the claim's selected-node annotation, or null if it has none. */
     public @Nullable String selectedNode() {
         return StorageClasses.annotation(claim, StorageAnnotations.SELECTED_NODE);
     }

@@ -124,7 +124,10 @@ public final class InformerVolumeLookup implements VolumeLookup {
         return volume != null && !volume.isEmpty();
     }
 
-    /** Returns null unless the claim is unbound and uses {@code WaitForFirstConsumer}. */
+    /**
+     * Returns the claim with its candidate volumes if it is unbound and uses {@code
+     * WaitForFirstConsumer}, otherwise null.
+     */
     private @Nullable DelayedBindingClaim delayed(PersistentVolumeClaim claim) {
         var name = StorageClasses.of(claim);
         var storageClass = name == null || name.isEmpty() ? null : classes.get(null, name);

@@ -15,11 +15,10 @@ import java.util.Set;
 /**
  * The requirements that a Pod's PersistentVolumeClaims place on its Node.
  *
- * @param rejection upstream's message if no Node can fit, otherwise null
- * @param nodeAffinities for each bound volume with node affinity, its terms, one of which must
- *     match
+ * @param rejection why the claims rule out every Node, in upstream's wording; otherwise null
+ * @param nodeAffinities the ORed node selector terms of each bound volume that has any
  * @param zones the zones and regions of the bound volumes
- * @param delayed the claims that are bound when the Pod is scheduled
+ * @param delayed the unbound {@code WaitForFirstConsumer} claims
  */
 public record VolumeRequirements(
         @Nullable String rejection,
@@ -51,13 +50,10 @@ public record VolumeRequirements(
         return zones.stream().allMatch(zone -> zone.matches(node));
     }
 
-    /** A claim and the volume chosen for it, which is null if one must be provisioned. */
+    /** A claim and its chosen volume. The volume is null if it must be provisioned. */
     public record VolumeChoice(DelayedBindingClaim claim, @Nullable PersistentVolume volume) {}
 
-    /**
-     * Returns whether the Node has storage capacity for the volumes from {@link #choose} that must
-     * be provisioned.
-     */
+    /** Returns whether the Node has storage capacity for each volume to be provisioned. */
     public static boolean hasCapacity(List<VolumeChoice> choices, NodeDescription node) {
         return choices.stream()
                 .filter(choice -> choice.volume() == null)
@@ -66,8 +62,8 @@ public record VolumeRequirements(
     }
 
     /**
-     * Chooses a distinct volume on the Node for each delayed claim. Returns null if any claim
-     * cannot be satisfied.
+     * Chooses a distinct volume on the Node for each {@code WaitForFirstConsumer} claim. Returns
+     * null if a claim can be neither bound nor provisioned there.
      */
     public @Nullable List<VolumeChoice> choose(NodeDescription node) {
         var choices = new ArrayList<VolumeChoice>();

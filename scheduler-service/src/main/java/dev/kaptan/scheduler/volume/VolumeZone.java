@@ -19,7 +19,7 @@ public record VolumeZone(String label, Set<String> values) {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String REGION = "topology.kubernetes.io/region";
 
-    /** Maps each label, including deprecated ones, to its current name. */
+    /** Maps each zone or region label, deprecated or not, to its current name. */
     private static final Map<String, String> LABELS =
             Map.of(
                     ZONE,
@@ -39,8 +39,8 @@ public record VolumeZone(String label, Set<String> values) {
     }
 
     /**
-     * Returns a volume's zone and region labels. As upstream, a label with an empty zone is
-     * ignored.
+     * Returns a volume's zone and region labels. As upstream, skips a label that lists an empty
+     * zone name.
      */
     static List<VolumeZone> of(PersistentVolume volume) {
         var zones = new ArrayList<VolumeZone>();

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Publishes metrics under the names that etcd dashboards query. Where this store has no exact
- * equivalent, it measures the closest one and says so in the metric's description.
+ * Publishes metrics under etcd's names, so that etcd dashboards work. If an etcd metric has no
+ * exact equivalent here, its description says what is measured instead.
  */
 final class EtcdMetrics implements MeterBinder, AutoCloseable {
 
@@ -188,8 +188,8 @@ final class EtcdMetrics implements MeterBinder, AutoCloseable {
         }
 
         /**
-         * Registers a counter. Also used for etcd gauges that end in {@code _total}, a suffix that
-         * Prometheus allows only on counters.
+         * Registers a counter. etcd gauges whose names end in {@code _total} also use this method,
+         * because Prometheus allows that suffix only on counters.
          */
         void counter(String name, String what, ToDoubleFunction<StateNode> value) {
             FunctionCounter.builder(name, node, value).description(what).register(registry);

@@ -36,7 +36,7 @@ record PeerMetrics(PeerTrafficStats traffic) implements MeterBinder {
         traffic.onProbe(new ProbeMetrics(registry));
     }
 
-    /** Records probe results. A member's metrics are registered at its first probe. */
+    /** Records the results of peer probes as metrics, labeled by peer. */
     private record ProbeMetrics(MeterRegistry registry) implements PeerTrafficStats.ProbeListener {
 
         @Override

@@ -1,9 +1,9 @@
 package dev.kaptan.state;
 
-/** Receives user-facing progress messages during a slow member startup. */
+/** Receives user-facing progress messages while a store member is starting. */
 @FunctionalInterface
 public interface StartupProgress {
 
-    /** Called on the starting thread with one line of text. */
+    /** Reports one line of progress. Called on the thread that starts the member. */
     void report(String message);
 }

@@ -59,7 +59,7 @@ import org.springframework.context.annotation.Import;
 })
 public class StateApplication {
 
-    /** Runs until the JVM is stopped. A failed startup prints one line and exits with code 1. */
+    /** Runs the service. If startup fails, prints one line and exits with code 1. */
     public static void main(String... args) {
         JvmDnsCacheSettings.shortenTtl();
         try {

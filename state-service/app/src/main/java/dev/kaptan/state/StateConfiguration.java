@@ -57,7 +57,7 @@ class StateConfiguration {
                         .engine(properties, Binder.get(environment));
     }
 
-    /** Replaces Jetty's bounded thread pool with an unbounded one, and enables TCP keep-alive. */
+    /** Gives Jetty an unbounded thread pool and enables TCP keep-alive. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> unboundedServerCustomizer() {
         return factory -> {

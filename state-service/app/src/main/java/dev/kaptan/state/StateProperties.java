@@ -12,30 +12,30 @@ import java.util.List;
 /**
  * The settings of the state service.
  *
- * @param engine the storage engine: {@code ratis}, a Raft log on the local disk, or the name of a
- *     plugin such as {@code postgresql}
- * @param dataDir directory of the log and the snapshots
- * @param listen {@code host:port} for clients
+ * @param engine the storage engine: {@code ratis} for a Raft log on the local disk, or the name of
+ *     a plugin such as {@code postgresql}
+ * @param dataDir the directory of the log and the snapshots
+ * @param listen the {@code host:port} for clients
  * @param name this member's name
  * @param clusterToken distinguishes clusters on the same network
- * @param peerListen {@code host:port} for other members; a member without it always runs alone
- * @param initialCluster the first members, {@code name=http://host:port,...}, including this one;
- *     by default only this one
+ * @param peerListen the {@code host:port} for other members; if unset, this member runs alone
+ * @param initialCluster the initial members, including this one, as {@code
+ *     name=http://host:port,...}; defaults to this member only
  * @param initialClusterState whether the cluster is new or this member joins an existing one;
- *     ignored once the directory holds data
- * @param advertiseClientUrls where clients reach this member, if not at {@code listen}
- * @param historyRetention how long old versions stay readable; 0s: until a client compacts
- * @param historyRevisions how many revisions stay readable; 0: no limit
- * @param historyLimit heap for old versions; they are compacted earlier when they need more
- * @param segmentSize size of a log file, allocated at once
- * @param snapshotEvery minimum number of log bytes between two snapshots
+ *     ignored once the data directory holds data
+ * @param advertiseClientUrls the URLs at which clients reach this member; defaults to {@code
+ *     listen}
+ * @param historyRetention how long old revisions stay readable, or 0s for no time limit
+ * @param historyRevisions how many revisions stay readable, or 0 for no limit
+ * @param historyLimit the heap size that old revisions may use before they are compacted early
+ * @param segmentSize the size of each preallocated log file
+ * @param snapshotEvery the minimum number of log bytes between two snapshots
  * @param requestTimeout how long a write may take
- * @param quota heap for keys and history before writes are rejected; 0: 2 GB, or 60 % of the heap
- *     if that is less
- * @param watchProgressInterval interval of progress notifications for idle watches that requested
- *     them
- * @param inProcessName also serves clients of this JVM under this name, without a network and with
- *     root permissions
+ * @param quota the heap size of keys and history above which writes are rejected; 0 means 2 GB, or
+ *     60% of the heap if that is less
+ * @param watchProgressInterval the interval between progress notifications on idle watches
+ * @param inProcessName the name of an additional in-process gRPC server, whose clients have root
+ *     permissions
  */
 @ConfigurationProperties("kaptan.state")
 public record StateProperties(
@@ -87,21 +87,21 @@ public record StateProperties(
     }
 
     /**
-     * PEM files for client TLS: certificate and key, or neither for plaintext.
+     * The PEM files for client TLS. Omit both certificate and key to serve plaintext.
      *
      * @param certificate the serving certificate
      * @param key the private key of that certificate
-     * @param clientCa the CA of client certificates; if absent, none are required
+     * @param clientCa the CA that signs client certificates; if unset, clients need no certificate
      */
     // clientCa is a String because Spring binds an empty Path as null, which would disable client
     // authentication.
     public record Tls(@Nullable Path certificate, @Nullable Path key, @Nullable String clientCa) {}
 
     /**
-     * PEM files for peer TLS: all three, or none for plaintext. The certificate is used as both
-     * server and client certificate; its names must cover the hosts in {@code initial-cluster}.
+     * The PEM files for peer TLS. Set all three, or none for plaintext.
      *
-     * @param certificate this member's certificate
+     * @param certificate this member's server and client certificate, which must be valid for its
+     *     host in {@code initial-cluster}
      * @param key the private key of that certificate
      * @param ca the CA of the other members' certificates
      */

@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * Validates the properties against the host and converts them to the settings of each component.
- */
+/** Validates the configuration properties and converts them to each component's settings. */
 final class StateSettingsFactory {
 
     private static final String TLS_ADVICE =

@@ -33,8 +33,7 @@ public final class BenchmarkReport {
     }
 
     /**
-     * Adds a row that compares a metric between two sets of rounds, with the ratio of the first to
-     * the second.
+     * Adds a row with a metric's values for {@code own} and for {@code others}, and their ratio.
      */
     public <T> BenchmarkReport compare(
             String what, List<T> own, List<T> others, ToDoubleFunction<T> metric, int decimals) {

@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
  */
 public final class ClosedLoopLoad {
 
-    /** One request of a client. Request numbers increase per client. */
+    /** Sends one request. {@code number} increases with each request of the same client. */
     @FunctionalInterface
     public interface LoadOperation {
         void run(int client, int number) throws Exception;

@@ -28,7 +28,8 @@ public final class MeasurementSample {
     }
 
     /**
-     * Creates a sample of the per-round ratios of a metric between two sets of alternating rounds.
+     * Creates a sample with one value per round: the metric of {@code own} divided by that of
+     * {@code others}.
      */
     public static <T> MeasurementSample ofRatios(
             List<T> own, List<T> others, ToDoubleFunction<T> metric) {
@@ -43,9 +44,7 @@ public final class MeasurementSample {
         return quantile(0.5);
     }
 
-    /**
-     * Returns the smallest value that is greater than or equal to the given fraction of all values.
-     */
+    /** Returns the nearest-rank quantile, such as the 99th percentile for a share of 0.99. */
     public double quantile(double share) {
         int rank = (int) Math.ceil(share * sorted.length);
         return sorted[Math.clamp(rank - 1, 0, sorted.length - 1)];

@@ -109,7 +109,7 @@ final class ApiOperationScenarios {
     }
 
     /**
-     * Checks that all objects are listed, also across namespaces, and returns the resourceVersion.
+     * Checks that a cross-namespace list has {@code count} objects. Returns its resourceVersion.
      */
     private String listed(int count) {
         String everywhere = collection.replaceFirst("/namespaces/[^/]+/", "/");

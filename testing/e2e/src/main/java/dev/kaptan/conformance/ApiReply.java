@@ -13,7 +13,7 @@ record ApiReply(String request, int code, String contentType, String text) {
 
     private static final int MAX_SHOWN_CHARS = 500;
 
-    /** Returns the parsed body, or a missing node if it is not JSON. */
+    /** Returns the parsed body, or Jackson's MissingNode if it is not JSON. */
     JsonNode body() {
         return JsonTrees.tree(text);
     }

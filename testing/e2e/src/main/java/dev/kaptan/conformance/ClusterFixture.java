@@ -73,11 +73,7 @@ final class ClusterFixture {
         return send("POST", path, JSON, JSON, object);
     }
 
-    /**
-     * Creates an object and returns it.
-     *
-     * @param yaml usually in flow style, which needs fewer quotes than JSON
-     */
+    /** Creates an object from YAML and returns the server's copy. */
     JsonNode create(String path, String yaml) {
         return send("POST", path, "application/yaml", JSON, yaml).ok();
     }

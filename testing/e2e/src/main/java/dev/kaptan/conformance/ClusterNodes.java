@@ -26,7 +26,7 @@ final class ClusterNodes {
         return names;
     }
 
-    /** Returns the nodes' IPv4 addresses, which Pods and other hosts can reach. */
+    /** Returns the IPv4 addresses of the schedulable nodes. */
     static List<String> addresses(ClusterFixture cluster) {
         return schedulable(cluster).stream()
                 .flatMap(node -> addresses(cluster, node).stream())
@@ -42,11 +42,7 @@ final class ClusterNodes {
                 .toList();
     }
 
-    /**
-     * Sets a node label.
-     *
-     * @param value the value as JSON; null removes the label
-     */
+    /** Sets a node label. {@code value} is JSON: a quoted string, or "null" to remove the label. */
     static void label(ClusterFixture cluster, String node, String label, String value) {
         cluster.patch(
                         "/api/v1/nodes/" + node,

@@ -8,7 +8,7 @@ final class ConfigMapAndSecretVolumeScenarios {
 
     private static final String MOUNT = "volumeMounts: [{name: v, mountPath: /etc/keys}],";
 
-    /** Maps the key {@code data-1} to {@code path/to/data-2}. */
+    /** A volume's {@code items} that project the key {@code data-1} to {@code path/to/data-2}. */
     private static final String MAPPING = "items: [{key: data-1, path: path/to/data-2%s}]";
 
     private final String kind;
@@ -143,8 +143,8 @@ final class ConfigMapAndSecretVolumeScenarios {
     }
 
     /**
-     * Returns a volume for this source. The default mode is set on the volume and other options on
-     * the source.
+     * Returns the YAML of a volume for the named ConfigMap or Secret. In a projected volume, {@code
+     * defaultMode} goes on the volume and other options go on its source.
      */
     private String volume(String name, String source, String options) {
         boolean ofWhole = options.startsWith("defaultMode");
@@ -221,7 +221,10 @@ final class ConfigMapAndSecretVolumeScenarios {
         awaitFile(cluster, "data-1", "value-2");
     }
 
-    /** Checks that optional volumes follow a deleted, an updated and a newly created source. */
+    /**
+     * Checks that optional volumes reflect the deletion, update and creation of their ConfigMap or
+     * Secret.
+     */
     private void optionalUpdates(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "deleted", "data-1", "value-1");
         create(cluster, "updated", "data-1", "value-1");
@@ -281,7 +284,10 @@ final class ConfigMapAndSecretVolumeScenarios {
         ShortLivedPods.contains(output, "value-1", "de ad fe ef fe ff");
     }
 
-    /** Checks that an immutable object rejects changes to its data and flag, but can be deleted. */
+    /**
+     * Checks that an immutable ConfigMap or Secret can be deleted, but that its {@code data} and
+     * {@code immutable} fields cannot be changed.
+     */
     private void immutable(ClusterFixture cluster) {
         create(cluster, "source", "data-1", "value-1");
         String source = collection(cluster) + "/source";

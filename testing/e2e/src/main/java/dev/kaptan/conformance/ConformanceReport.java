@@ -5,12 +5,17 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Summarizes the results by area, including the listed tests that are not implemented yet. */
+/**
+ * Summarizes the results by area, including the upstream conformance tests that are not implemented
+ * yet.
+ */
 final class ConformanceReport {
 
     private ConformanceReport() {}
 
-    /** An empty run fails, because a misspelled area selects no tests. */
+    /**
+     * Returns whether all tests passed. No tests count as a failure, to catch a misspelled filter.
+     */
     static boolean isSuccess(List<ConformanceSuite.TestResult> results) {
         return !results.isEmpty() && results.stream().allMatch(ConformanceSuite.TestResult::passed);
     }

@@ -1,21 +1,21 @@
 package dev.kaptan.conformance;
 
 /**
- * One test from the conformance list.
+ * One test from Kubernetes' conformance list.
  *
- * @param name its exact name in the list
+ * @param name its exact name in that list
  */
 record ConformanceScenario(String name, TestBody body, Prerequisite prerequisite) {
 
     /** What a test needs in addition to a cluster. */
     enum Prerequisite {
-        /** Runs in seconds, even if containers are plain host processes. */
+        /** The test runs in seconds and works even if containers are plain host processes. */
         LITTLE,
 
-        /** Runs for minutes. */
+        /** The test runs for minutes. */
         TIME,
 
-        /** Needs real containers with isolated users, files and networks. */
+        /** The test needs real containers with isolated users, files and networks. */
         CONTAINERS,
 
         /** Like {@link #CONTAINERS}, plus a registry that the nodes can reach. */
@@ -26,11 +26,7 @@ record ConformanceScenario(String name, TestBody body, Prerequisite prerequisite
         this(name, body, Prerequisite.LITTLE);
     }
 
-    /**
-     * Creates a scenario.
-     *
-     * @param nameFragment a fragment that matches exactly one test name in the list
-     */
+    /** Creates the scenario for the only conformance test whose name contains the fragment. */
     static ConformanceScenario of(String nameFragment, TestBody body) {
         return new ConformanceScenario(ConformanceTestList.testName(nameFragment), body);
     }

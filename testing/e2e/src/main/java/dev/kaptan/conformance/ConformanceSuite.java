@@ -12,9 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Runs conformance tests on a client's cluster, each in its own temporary namespace. Thread-safe.
- */
+/** Runs conformance tests against a cluster, each in its own temporary namespace. Thread-safe. */
 public final class ConformanceSuite {
 
     private static final List<ConformanceScenario> SCENARIOS =
@@ -99,7 +97,7 @@ public final class ConformanceSuite {
         this.controllers = controllers;
     }
 
-    /** Returns the names of all implemented tests, as in the public list. */
+    /** Returns the names of all implemented tests, as spelled in Kubernetes' conformance list. */
     public static List<String> testNames() {
         return SCENARIOS.stream().map(ConformanceScenario::name).toList();
     }
@@ -159,7 +157,7 @@ public final class ConformanceSuite {
      * Runs tests and returns when all have finished.
      *
      * @param parallelism the number of concurrent tests
-     * @param onResult receives each result immediately
+     * @param onResult receives each result as soon as its test finishes
      */
     List<TestResult> run(List<String> sentences, int parallelism, Consumer<TestResult> onResult)
             throws InterruptedException, ExecutionException {

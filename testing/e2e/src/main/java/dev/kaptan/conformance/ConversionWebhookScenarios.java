@@ -7,8 +7,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Conformance tests for CRD conversion webhooks. Version v2 splits {@code hostPort} into two
- * fields.
+ * Conformance tests for CRD conversion webhooks. In the test CRD, v2 splits v1's {@code hostPort}
+ * into two fields.
  */
 final class ConversionWebhookScenarios {
 
@@ -53,7 +53,7 @@ final class ConversionWebhookScenarios {
         return response;
     }
 
-    /** Creates a CRD with the storage version v1 and the version v2. */
+    /** Creates a CRD that serves v1 and v2 and stores v1. */
     private static CrdFixture define(ClusterFixture cluster) throws InterruptedException {
         return CrdFixture.define(cluster, CrdFixture.PERMISSIVE_SCHEMA, "v1", "v2");
     }

@@ -24,19 +24,15 @@ final class CrdFixture implements AutoCloseable {
     }
 
     /**
-     * Creates the kind {@code Test} with this schema for all versions, and waits until it is
-     * served.
+     * Creates a CRD for the kind {@code Test}, with one schema for all versions, and waits until it
+     * is served.
      */
     static CrdFixture define(ClusterFixture cluster, String schema, String... versions)
             throws InterruptedException {
         return defineNamed(cluster, "example.com", "Test", schema, versions);
     }
 
-    /**
-     * Creates a CRD for a kind.
-     *
-     * @param domain the domain of its API group
-     */
+    /** Like {@link #define}, with the given kind name and API group domain. */
     static CrdFixture defineNamed(
             ClusterFixture cluster, String domain, String name, String schema, String... versions)
             throws InterruptedException {
@@ -61,7 +57,7 @@ final class CrdFixture implements AutoCloseable {
         return kind;
     }
 
-    /** Returns versions that share one schema. The first is the storage version. */
+    /** Returns the JSON of a CRD's {@code spec.versions}. The first is the storage version. */
     static String versions(String schema, String... versions) {
         var text = new StringBuilder();
         for (String version : versions) {
@@ -95,13 +91,13 @@ final class CrdFixture implements AutoCloseable {
                 .formatted(group, version, cluster.namespace(), plural());
     }
 
-    /** Returns a custom object with a name and these fields. */
+    /** Returns the JSON of a custom resource with the given name and top-level fields. */
     String object(String version, String name, String fields) {
         return "{\"apiVersion\": \"%s/%s\", \"kind\": \"%s\", \"metadata\": {\"name\": \"%s\"}%s}"
                 .formatted(group, version, kind, name, fields.isEmpty() ? "" : ", " + fields);
     }
 
-    /** Returns the OpenAPI v3 schema published for a version, or a missing node. */
+    /** Returns the OpenAPI v3 schema published for a version, or Jackson's MissingNode. */
     JsonNode published(String version) {
         ApiReply apiReply = cluster.get("/openapi/v3/apis/" + group + "/" + version);
         for (JsonNode schema : apiReply.body().at("/components/schemas")) {

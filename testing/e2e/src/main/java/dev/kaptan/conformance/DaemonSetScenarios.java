@@ -127,7 +127,9 @@ final class DaemonSetScenarios {
                                 == found.at("/status/desiredNumberScheduled").asInt());
     }
 
-    /** Checks that a rollback does not restart the Pods that the failed update did not reach. */
+    /**
+     * Checks that rolling back a failed update does not restart the Pods that were never updated.
+     */
     private static void rollsBack(ClusterFixture cluster) throws InterruptedException {
         String daemon = createDaemonSet(cluster, PodFixtures.SPEC);
         awaitOn(cluster, ClusterNodes.schedulable(cluster));

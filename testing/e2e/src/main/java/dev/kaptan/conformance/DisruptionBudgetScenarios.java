@@ -69,8 +69,8 @@ final class DisruptionBudgetScenarios {
     }
 
     /**
-     * Checks status updates and patches by their responses, because the controller may overwrite
-     * the status.
+     * Checks status updates and patches. Inspects the responses instead of reading the object
+     * again, because the controller may overwrite the status.
      */
     private static void status(ClusterFixture cluster) throws InterruptedException {
         String budget = createBudget(cluster, "1");

@@ -94,7 +94,10 @@ final class DnsScenarios {
         }
     }
 
-    /** Creates a ClusterIP Service, a headless Service and two Pods behind both. */
+    /**
+     * Creates two Pods behind a ClusterIP Service and a headless Service, and returns their IPs.
+     * Also starts the Pods that send the queries.
+     */
     private static Set<String> web(ClusterFixture cluster) throws InterruptedException {
         PodTraffic.client(cluster, "");
         PodFixtures.create(

@@ -87,7 +87,9 @@ final class DownwardApiVolumeScenarios {
         return "resourceFieldRef: {containerName: main, resource: %s}".formatted(resource);
     }
 
-    /** Returns a volume with the file {@code f}. */
+    /**
+     * Returns the YAML of a downward API volume that exposes {@code item} as the file {@code f}.
+     */
     private String volumes(String options, String item) {
         String items = "items: [{path: f, %s}]".formatted(item);
         return projected

@@ -207,7 +207,7 @@ final class EmptyDirAndSubPathScenarios {
         Expect.same("podpodpod", output.strip(), "the output");
     }
 
-    /** Mounts a single file of the volume. */
+    /** Checks that a subPath mount exposes a single file of the volume. */
     private static void subPath(ClusterFixture cluster, String source) throws InterruptedException {
         subPath(cluster, source, "/mounted/file");
     }

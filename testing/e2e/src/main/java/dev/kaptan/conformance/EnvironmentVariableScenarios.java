@@ -58,7 +58,10 @@ final class EnvironmentVariableScenarios {
                         EnvironmentVariableScenarios::subPath));
     }
 
-    /** Creates the ConfigMap or Secret {@code source} with one entry. */
+    /**
+     * Creates a ConfigMap (if {@code map} is true) or a Secret named {@code source}, with one
+     * entry.
+     */
     private static void source(ClusterFixture cluster, boolean map, String key, String value) {
         String text = map ? value : Base64.getEncoder().encodeToString(value.getBytes(UTF_8));
         cluster.create(
@@ -172,7 +175,9 @@ final class EnvironmentVariableScenarios {
                 "MEMORY_REQUEST=33554432\n");
     }
 
-    /** Checks that missing limits default to the node's allocatable resources. */
+    /**
+     * Checks that {@code resourceFieldRef} reports node allocatable if a container has no limits.
+     */
     private static void defaults(ClusterFixture cluster) throws InterruptedException {
         String output = ShortLivedPods.of(cluster, "", ALL_RESOURCES, "env");
         Expect.that(output.matches("(?s).*CPU_LIMIT=[1-9][0-9]*\n.*"), "CPUs", output);

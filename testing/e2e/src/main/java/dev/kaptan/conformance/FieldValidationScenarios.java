@@ -143,7 +143,10 @@ final class FieldValidationScenarios {
         }
     }
 
-    /** Checks that embedded metadata is validated even where unknown fields are preserved. */
+    /**
+     * Checks that an embedded resource's metadata is validated even where unknown fields are
+     * preserved.
+     */
     private static void embeddedMetadata(ClusterFixture cluster) throws InterruptedException {
         String schema =
                 """

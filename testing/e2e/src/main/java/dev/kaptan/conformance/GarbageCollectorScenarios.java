@@ -78,8 +78,8 @@ final class GarbageCollectorScenarios {
     }
 
     /**
-     * Checks that an orphaning delete keeps the ReplicaSet and its Pods. Pauses so that a wrong
-     * deletion has time to happen.
+     * Checks that deleting a Deployment with the Orphan policy keeps its ReplicaSet and Pods.
+     * Pauses to give the garbage collector time to delete them by mistake.
      */
     private static void deploymentOrphans(ClusterFixture cluster) throws InterruptedException {
         String deployment = deployment(cluster);

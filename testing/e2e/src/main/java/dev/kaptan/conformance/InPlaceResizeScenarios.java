@@ -35,9 +35,8 @@ final class InPlaceResizeScenarios {
         }
 
         /**
-         * Creates a burstable resize.
-         *
-         * @param amounts the requests and limits as JSON, without the braces
+         * Creates a resize of a Burstable container. Each argument is the JSON of the requests and
+         * limits, without the outer braces.
          */
         static ContainerResize burstable(String amounts, String newAmounts) {
             return new ContainerResize("{" + amounts + "}", "{" + newAmounts + "}");
@@ -169,7 +168,7 @@ final class InPlaceResizeScenarios {
                 && !PodFixtures.hasCondition(pod, "PodResizePending", "True");
     }
 
-    /** Returns the memory limit in bytes from the kernel, under cgroup v1 or v2. */
+    /** Returns the container's memory limit in bytes, read from its cgroup (v1 or v2). */
     private static String memoryLimit(ClusterFixture cluster, String container) {
         String folder = "/sys/fs/cgroup/";
         return PodExec.runIn(

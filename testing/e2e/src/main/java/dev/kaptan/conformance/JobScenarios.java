@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Conformance tests for Jobs. They need Pods that exit as their commands specify. */
+/** Conformance tests for Jobs. They need a runtime that really executes container commands. */
 final class JobScenarios {
 
     private static final String PREFIX = "[sig-apps] Job should ";
@@ -52,11 +52,7 @@ final class JobScenarios {
                         cluster -> oneSucceeds(cluster, "{succeededIndexes: '0'}")));
     }
 
-    /**
-     * Creates a Job.
-     *
-     * @param command a shell command
-     */
+    /** Creates a Job that runs the shell command, and returns its path. */
     private static String createJob(
             ClusterFixture cluster, String spec, String restart, String command) {
         String path = cluster.of("batch/v1", "jobs");

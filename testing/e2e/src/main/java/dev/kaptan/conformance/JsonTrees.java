@@ -17,7 +17,7 @@ final class JsonTrees {
 
     private JsonTrees() {}
 
-    /** Parses JSON, returning a missing node if the text is invalid. */
+    /** Parses JSON. Returns Jackson's {@link MissingNode} if the text is invalid. */
     static JsonNode tree(String text) {
         try {
             return MAPPER.readTree(text);
@@ -30,7 +30,7 @@ final class JsonTrees {
         return MAPPER.createObjectNode();
     }
 
-    /** Quotes a string for JSON, which is also valid YAML. */
+    /** Returns the text as a JSON string literal, which is also valid YAML. */
     static String quoted(String text) {
         return StringNode.valueOf(text).toString();
     }
@@ -39,7 +39,7 @@ final class JsonTrees {
         return StreamSupport.stream(list.spliterator(), false).toList();
     }
 
-    /** Returns the string at a path in each element. */
+    /** Returns the string at the JSON pointer {@code path} in each element of the list. */
     static List<String> strings(JsonNode list, String path) {
         return items(list).stream().map(each -> each.at(path).asString()).toList();
     }

@@ -16,10 +16,7 @@ import java.security.spec.ECPublicKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
 
-/**
- * A public key that a cluster publishes (RFC 7517), for the service account token algorithms RS256
- * and ES256.
- */
+/** A public JSON Web Key (RFC 7517) that verifies RS256 or ES256 service account tokens. */
 record JsonWebKey(JsonNode json) {
 
     boolean verifies(String token) throws GeneralSecurityException {

@@ -33,7 +33,7 @@ final class LifecycleHookScenarios {
                 .toList();
     }
 
-    /** Starts the Pod that logs the requests that it receives. */
+    /** Starts a server Pod that logs the requests it receives, and returns its IP. */
     private static String server(ClusterFixture cluster) throws InterruptedException {
         return PodTraffic.serve(cluster, "server", "server", "tcp/8080");
     }

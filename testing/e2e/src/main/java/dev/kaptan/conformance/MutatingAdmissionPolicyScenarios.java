@@ -70,7 +70,7 @@ final class MutatingAdmissionPolicyScenarios {
         }
     }
 
-    /** Creates a Deployment as a dry run, so that the request can be repeated. */
+    /** Creates a Deployment with a dry run, so that callers can repeat the request. */
     private static JsonNode create(ClusterFixture cluster) {
         return cluster.create(
                 cluster.of("apps/v1", "deployments") + "?dryRun=All",

@@ -19,7 +19,7 @@ final class MutatingWebhookScenarios {
             "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate ";
     private static final String DRY_RUN = "?dryRun=All";
 
-    /** A schema that declares {@code first} but not {@code second}. */
+    /** A CRD schema that declares the field {@code data.first} but not {@code data.second}. */
     private static final String FIRST_FIELD_SCHEMA =
             """
             {"type": "object", "properties": {"data": {"type": "object", "properties": {
@@ -50,8 +50,8 @@ final class MutatingWebhookScenarios {
     }
 
     /**
-     * Registers one webhook that adds {@code first}, and one that adds {@code second} if {@code
-     * first} is present.
+     * Registers two webhooks. One adds the field {@code first}; the other adds {@code second} if
+     * {@code first} is present.
      */
     private static void registerTwo(WebhookFixture hooks, String rule) {
         hooks.handle("/first", request -> add("first"));

@@ -105,7 +105,7 @@ final class NamespaceScenarios {
         cluster.put(namespacePath(cluster) + "/finalize", namespace).ok();
     }
 
-    /** Deletes and recreates the test's namespace and checks that it is empty. */
+    /** Checks that an object is gone after its namespace is deleted and recreated. */
     private static void emptied(ClusterFixture cluster, String plural, String object)
             throws InterruptedException {
         ClusterFixture.await(
@@ -137,7 +137,10 @@ final class NamespaceScenarios {
                 () -> cluster.get(map).body().path("data").equals(first));
     }
 
-    /** Checks that namespace deletion keeps a ConfigMap while a finalizer blocks a Pod. */
+    /**
+     * Checks that namespace deletion removes Pods first: a ConfigMap stays while a Pod has a
+     * finalizer.
+     */
     private static void podsFirst(ClusterFixture cluster) throws InterruptedException {
         String pod = PodFixtures.path(cluster, "kept");
         String map = cluster.core("configmaps/needed");

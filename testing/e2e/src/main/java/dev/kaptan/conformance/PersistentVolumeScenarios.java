@@ -110,8 +110,8 @@ final class PersistentVolumeScenarios {
             String volume = VOLUMES + "/" + cluster.unique("one") + "/status";
             Expect.same("Bound", cluster.get(volume).ok().at("/status/phase").asString(), "phase");
             condition(cluster, claim);
-            // Change message and reason, the only status fields that the controller does not
-            // overwrite.
+            // Patch the volume's status.message and status.reason, because the PV controller would
+            // overwrite any other status field.
             JsonNode patched =
                     cluster.patch(
                                     volume,

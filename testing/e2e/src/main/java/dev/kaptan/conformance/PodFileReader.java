@@ -1,6 +1,6 @@
 package dev.kaptan.conformance;
 
-/** Reads files in the running Pod {@code pod}. */
+/** Reads files in the running Pod named {@code pod}. */
 final class PodFileReader {
 
     private PodFileReader() {}

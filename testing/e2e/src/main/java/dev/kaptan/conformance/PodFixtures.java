@@ -9,15 +9,14 @@ import java.util.function.Predicate;
 final class PodFixtures {
 
     /**
-     * A Pod spec that runs until stopped. Its image is also available in clusters without a
-     * registry.
+     * The spec of a Pod that runs until stopped. Even clusters without a registry have its image.
      */
     static final String SPEC =
             "{terminationGracePeriodSeconds: 0, containers: [{name: main, image: 'nginx:1.27'}]}";
 
     private PodFixtures() {}
 
-    /** Returns a template for long-running Pods with the label {@code app}. */
+    /** Returns a template for long-running Pods whose {@code app} label has the given value. */
     static String template(String app) {
         return "{metadata: {labels: {app: %s}}, spec: %s}".formatted(app, SPEC);
     }
@@ -26,7 +25,7 @@ final class PodFixtures {
         return cluster.core("pods/" + name);
     }
 
-    /** Creates a Pod with the label {@code app}. */
+    /** Creates a Pod whose {@code app} label has the given value. */
     static JsonNode create(ClusterFixture cluster, String name, String app, String spec) {
         return cluster.create(
                 cluster.core("pods"),
@@ -43,7 +42,7 @@ final class PodFixtures {
                         .formatted(image));
     }
 
-    /** Returns the Pods with the label {@code app} that are not being deleted. */
+    /** Returns the Pods with the given {@code app} label that are not being deleted. */
     static List<JsonNode> notTerminating(ClusterFixture cluster, String app) {
         return JsonTrees.items(
                         cluster.get(cluster.core("pods") + "?labelSelector=app%3D" + app)
@@ -54,7 +53,9 @@ final class PodFixtures {
                 .toList();
     }
 
-    /** Waits until exactly this many Pods with the label exist and all are running. */
+    /**
+     * Waits until exactly {@code count} Pods have the given {@code app} label and all are running.
+     */
     static List<JsonNode> awaitRunning(ClusterFixture cluster, String app, int count)
             throws InterruptedException {
         ClusterFixture.await(

@@ -20,7 +20,9 @@ final class PodTraffic {
     private static final String SERVER_SCRIPT = script("answer.pl");
     private static final String CLIENT_SCRIPT = script("ask.pl");
 
-    /** With this many requests, the chance of missing one of three Pods is below 0.1%. */
+    /**
+     * The number of requests per check. The chance that one of three Pods gets none is below 0.1%.
+     */
     private static final int REQUEST_COUNT = 20;
 
     private PodTraffic() {}
@@ -39,8 +41,9 @@ final class PodTraffic {
     /**
      * Returns the spec of an echo server Pod.
      *
-     * @param podFields in YAML flow style, each followed by a comma, as are the container's fields
-     * @param ports such as {@code tcp/80}
+     * @param podFields extra Pod spec fields in YAML flow style, each followed by a comma
+     * @param containerFields extra container fields, in the same form
+     * @param ports the ports to serve, such as {@code tcp/80}
      */
     static String spec(String podFields, String containerFields, String... ports) {
         return """
@@ -88,8 +91,8 @@ final class PodTraffic {
     }
 
     /**
-     * Sends requests from the Pod {@code client} and returns the responding Pods and ports, such as
-     * {@code web:80}. An empty string means no response.
+     * Sends requests from the client Pod and returns the Pods and ports that responded, such as
+     * {@code web:80}. An empty string stands for an unanswered request.
      */
     private static Set<String> responders(ClusterFixture cluster, String target, int times) {
         String[] command = requestCommand(target, "/", times).toArray(String[]::new);
@@ -105,7 +108,9 @@ final class PodTraffic {
                 : "";
     }
 
-    /** Waits until exactly these servers respond to the Pod {@code client}. */
+    /**
+     * Waits until the client Pod's requests to the target are answered by exactly these servers.
+     */
     static void await(ClusterFixture cluster, String target, String... servers)
             throws InterruptedException {
         var desired = Set.of(servers);
@@ -121,7 +126,7 @@ final class PodTraffic {
                 condition);
     }
 
-    /** Waits until the Pod {@code client} gets no response. */
+    /** Waits until the client Pod's requests to the target go unanswered. */
     static void awaitNoResponse(ClusterFixture cluster, String target) throws InterruptedException {
         ClusterFixture.await(
                 "silence at " + target, () -> responders(cluster, target, 1), Set.of("")::equals);

@@ -95,9 +95,10 @@ final class ProbeScenarios {
     }
 
     /**
-     * Starts the Pod {@code pod}.
+     * Creates a Pod named {@code pod} with the given probe.
      *
-     * @param command the container's fields; if empty, the container serves port 8080
+     * @param command extra container fields such as its command; if empty, the container serves
+     *     port 8080
      */
     private static void create(ClusterFixture cluster, String probe, String command) {
         String timing = "%s, periodSeconds: 1, timeoutSeconds: 30, failureThreshold: 1},";
@@ -127,8 +128,8 @@ final class ProbeScenarios {
     }
 
     /**
-     * Checks that a passing liveness probe causes no restart. A startup probe waits for the server
-     * to listen.
+     * Checks that a passing liveness probe causes no restart. The Pod also has a startup probe,
+     * which gives its server time to start listening.
      */
     private static void notRestarted(ClusterFixture cluster, String handler, String command)
             throws InterruptedException {
@@ -155,7 +156,7 @@ final class ProbeScenarios {
                         .map(each -> Instant.parse(each.path("lastTransitionTime").asString()))
                         .findFirst()
                         .orElseThrow();
-        // Allow 9 s, because both timestamps are truncated to seconds.
+        // Accept 9 s for the 10 s delay, because both timestamps are truncated to seconds.
         long delay = Duration.between(started, ready).toSeconds();
         Expect.that(delay >= 9, "a delay of 10 s", delay);
         Expect.same(0, restarts(pod), "the restarts");

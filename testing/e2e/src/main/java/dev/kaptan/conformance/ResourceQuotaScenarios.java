@@ -177,8 +177,8 @@ final class ResourceQuotaScenarios {
     }
 
     /**
-     * Checks that a status update leaves the spec unchanged and a spec update appears in the
-     * status.
+     * Checks that updating a quota's status leaves its spec unchanged, and that a spec update is
+     * reflected in its status.
      */
     private static void status(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "test", "{hard: {cpu: 500m, memory: 500Mi}}");
@@ -199,11 +199,11 @@ final class ResourceQuotaScenarios {
     }
 
     /**
-     * Checks that one object is counted, a second is rejected, and the second is accepted after the
-     * first is deleted.
+     * Checks that a quota counts one object, rejects a second, and accepts it once the first is
+     * deleted.
      *
      * @param plural a core resource, or a path such as {@code /apps/v1/replicasets}
-     * @param object the object in YAML, with the name NAME
+     * @param object the object in YAML, with the placeholder NAME as its name
      */
     private static void capturesLifecycle(
             ClusterFixture cluster, String resource, String plural, String object)
@@ -249,7 +249,7 @@ final class ResourceQuotaScenarios {
         awaitUsed(cluster, "test", "services", "0");
     }
 
-    /** Returns an unschedulable Pod, so that its state does not change. */
+    /** Returns the YAML of a Pod that can never be scheduled, so that it stays Pending. */
     private static String pod(String name, String fields, String resources) {
         return """
         {metadata: {name: %s}, spec: {nodeSelector: {conformance: nowhere}, %s

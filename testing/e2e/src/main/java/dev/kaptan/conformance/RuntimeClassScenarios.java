@@ -72,8 +72,8 @@ final class RuntimeClassScenarios {
     }
 
     /**
-     * Checks that a Pod with a RuntimeClass is scheduled and gets its overhead. The Pod need not
-     * start.
+     * Checks that a Pod with a RuntimeClass is scheduled and gets the class's overhead. The Pod
+     * need not start.
      */
     private static void schedules(ClusterFixture cluster, String overhead)
             throws InterruptedException {

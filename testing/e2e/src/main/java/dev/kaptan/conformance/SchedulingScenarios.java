@@ -142,7 +142,8 @@ final class SchedulingScenarios {
     }
 
     /**
-     * Exhausts a node's extended resource, preempts the Pod without priority, and returns that Pod.
+     * Fills a node's extended resource and creates a Pod that must preempt a lower-priority one.
+     * Returns the preempted Pod, or a 404 Status if it is already gone.
      */
     private static JsonNode preempt(ClusterFixture cluster, String preemptor, String finalizers)
             throws InterruptedException {

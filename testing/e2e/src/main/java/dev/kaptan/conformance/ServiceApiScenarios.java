@@ -100,7 +100,7 @@ final class ServiceApiScenarios {
         ClusterFixture.await("it is gone", () -> cluster.get(service).code() == 404);
     }
 
-    /** Of 100 Services, half must have endpoints within 20 s and 90% within 50 s. */
+    /** Checks that of 100 new Services, half get endpoints within 20 s and 90% within 50 s. */
     private static void latency(ClusterFixture cluster) throws InterruptedException {
         PodFixtures.create(cluster, "web", "web", PodFixtures.SPEC);
         PodFixtures.awaitRunning(cluster, "web", 1);

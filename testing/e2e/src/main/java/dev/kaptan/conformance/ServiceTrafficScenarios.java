@@ -142,7 +142,10 @@ final class ServiceTrafficScenarios {
         PodTraffic.await(cluster, "udp/test/80", "one:80");
     }
 
-    /** Returns the Service's targets: its name, its cluster IP and its node port on each node. */
+    /**
+     * Returns the addresses that reach the Service: its DNS name, its cluster IP and its node port
+     * on each node.
+     */
     private static List<String> targets(ClusterFixture cluster) {
         JsonNode spec = cluster.get(path(cluster)).ok().path("spec");
         var targets = new ArrayList<String>();
@@ -197,10 +200,7 @@ final class ServiceTrafficScenarios {
         awaitEverywhere(cluster, "one:80");
     }
 
-    /**
-     * Changes the Service to ExternalName. The API server must clear its cluster IPs and node
-     * ports.
-     */
+    /** Checks that changing a Service to ExternalName clears its cluster IPs and node ports. */
     private static void toExternal(ClusterFixture cluster, String type)
             throws InterruptedException {
         PodTraffic.client(cluster, "");
@@ -223,7 +223,7 @@ final class ServiceTrafficScenarios {
         PodTraffic.await(cluster, "tcp/test/80", "two:80");
     }
 
-    /** Creates three Pods behind a Service with session affinity and returns the target to call. */
+    /** Creates three Pods behind a Service with session affinity, and returns its address. */
     private static String createWithAffinity(ClusterFixture cluster, String type)
             throws InterruptedException {
         PodTraffic.client(cluster, "");

@@ -7,7 +7,7 @@ final class ShortLivedPods {
 
     private ShortLivedPods() {}
 
-    /** Runs the Pod {@code pod} to success and returns its container's log. */
+    /** Runs a Pod until it succeeds, and returns its container's log. */
     static String of(
             ClusterFixture cluster, String podFields, String containerFields, String command)
             throws InterruptedException {
@@ -23,9 +23,9 @@ final class ShortLivedPods {
     }
 
     /**
-     * Creates the Pod.
+     * Creates a Pod named {@code pod} that runs the command once.
      *
-     * @param podFields in YAML flow style, each followed by a comma
+     * @param podFields extra Pod spec fields in YAML flow style, each followed by a comma
      * @param command a shell command without single quotes
      */
     static void create(

@@ -37,9 +37,8 @@ final class SubPathExprScenarios {
     }
 
     /**
-     * Creates the Pod.
-     *
-     * @param source the source of the variable PART, which names the subpath
+     * Creates a Pod that mounts the subpath {@code $(PART)/foo}. {@code source} is the YAML that
+     * gives the variable PART its value.
      */
     private static void create(ClusterFixture cluster, String annotations, String source) {
         cluster.create(
@@ -82,8 +81,8 @@ final class SubPathExprScenarios {
     }
 
     /**
-     * Checks that a Pod whose subpath expands to an absolute path starts once its annotation is
-     * set.
+     * Checks that a Pod cannot start while its subPathExpr expands to an absolute path, and starts
+     * once the annotation that the expression uses is set.
      */
     private static void repaired(ClusterFixture cluster) throws InterruptedException {
         create(cluster, "", ANNOTATION);

@@ -15,7 +15,10 @@ final class TaintEvictionScenarios {
 
     private static final String PREFIX = "[sig-node] NoExecuteTaintManager ";
 
-    /** Tolerates the taints that the cluster itself adds to a Node without a kubelet. */
+    /**
+     * Tolerates the test's taint for a limited time, and the taints of a Node without a kubelet
+     * indefinitely.
+     */
     private static final String TOLERATIONS =
             "tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists}, {key:"
                     + " node.kubernetes.io/unreachable, operator: Exists}, {key: evict, operator:"

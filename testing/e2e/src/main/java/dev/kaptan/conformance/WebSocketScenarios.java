@@ -81,7 +81,7 @@ final class WebSocketScenarios {
         PodFixtures.await(cluster, "pod", "is ready", PodFixtures::isReady);
         String query = "/exec?stdout=1&stderr=1&container=main&command=echo&command=remote+text";
         String seen = read(cluster, PodFixtures.path(cluster, "pod") + query, "channel.k8s.io");
-        // Each message starts with its stream number.
+        // In channel.k8s.io, each message starts with its stream number; 1 is stdout.
         ShortLivedPods.contains(seen, "\u0001remote text\n");
     }
 

@@ -230,7 +230,10 @@ final class WebhookDenialScenarios {
         }
     }
 
-    /** Checks webhook timeouts of one and ten seconds against a webhook that takes two. */
+    /**
+     * Checks that a webhook that takes 2 s times out with a 1 s limit, but not with the default 10
+     * s.
+     */
     private static void timeouts(ClusterFixture cluster) throws Exception {
         String maps = cluster.core("configmaps") + DRY_RUN;
         String rule = rule("CREATE", "", "configmaps");

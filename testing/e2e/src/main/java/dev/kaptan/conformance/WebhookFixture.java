@@ -73,7 +73,8 @@ final class WebhookFixture implements AutoCloseable {
     }
 
     /**
-     * Returns a webhook for objects in the test's namespace and cluster-scoped objects.
+     * Returns the YAML of a webhook that matches cluster-scoped objects and those in the test's
+     * namespace.
      *
      * @param fields additional fields, in YAML
      */

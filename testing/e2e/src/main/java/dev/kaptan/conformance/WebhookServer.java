@@ -141,8 +141,8 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /**
-     * Returns the {@code clientConfig} without a CA bundle, so that the API server cannot trust the
-     * server.
+     * Returns a {@code clientConfig} without a CA bundle, so that the API server rejects this
+     * server's certificate.
      */
     String untrustedClientConfig(String path) {
         return "{\"url\": \"%s\"}".formatted(url(path));

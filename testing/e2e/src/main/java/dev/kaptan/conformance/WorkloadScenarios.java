@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Conformance tests for Deployments, ReplicaSets and ReplicationControllers with running Pods. */
 final class WorkloadScenarios {
 
-    /** Uses an image that is also available in clusters without a registry. */
+    /** A Pod template. Even clusters without a registry have its image. */
     private static final String POD =
             """
             {"metadata": {"labels": {"app": "%s"}}, "spec": {"terminationGracePeriodSeconds": 0,
@@ -69,7 +69,7 @@ final class WorkloadScenarios {
         return "/apis/apps/v1/namespaces/" + cluster.namespace() + "/" + plural;
     }
 
-    /** Creates {@code web}, whose Pods have the label {@code app=web}. */
+    /** Creates a workload named {@code web}, whose Pods have the label {@code app=web}. */
     private static void create(ClusterFixture cluster, String path, int replicas, String more) {
         boolean old = path.endsWith("replicationcontrollers");
         cluster.post(

@@ -8,9 +8,9 @@ import java.time.Duration;
 /**
  * Awaitility with the settings that all tests share.
  *
- * <p>Conditions run on the test's thread, so they see its thread-local state and its timeout. An
- * uncaught exception in another thread does not end the wait: Awaitility would install a JVM-wide
- * handler for that, and fail tests that inject faults.
+ * <p>Conditions run on the test's thread, so they see its thread-local state and its timeout.
+ * Uncaught exceptions in other threads are ignored, because Awaitility's JVM-wide handler for them
+ * would fail tests that inject faults.
  */
 public final class Polling {
 

@@ -15,10 +15,10 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A static file that is compressed only once. It is served without authentication, so each request
- * must be very cheap.
+ * A static file, compressed once in advance. Static files are served without authentication, so
+ * each request must be cheap.
  *
- * @param etag its ETag, including the quotes
+ * @param etag the ETag, including the quotes
  */
 record StaticFile(String contentType, byte[] compressed, String etag) {
 
@@ -58,7 +58,6 @@ record StaticFile(String contentType, byte[] compressed, String etag) {
                 contentType, bytes, '"' + HexFormat.of().formatHex(Sha256.of(bytes)) + '"');
     }
 
-    /** Returns the uncompressed content. */
     InputStream uncompressed() throws IOException {
         return new GZIPInputStream(new ByteArrayInputStream(compressed));
     }

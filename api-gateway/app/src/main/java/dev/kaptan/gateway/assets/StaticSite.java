@@ -26,7 +26,9 @@ public final class StaticSite {
     private final Map<String, SoftReference<StaticFile>> cache = new ConcurrentHashMap<>();
 
     /**
-     * @param path without a trailing slash
+     * Creates a site.
+     *
+     * @param path the URL path of the site, without a trailing slash
      * @param resources maps a file name to its class path resource, or to null if it does not
      *     exist; the empty name is the index page
      */

@@ -4,16 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/**
- * Locates third-party JavaScript libraries in their jars, where the directory is named after the
- * version.
- */
+/** Locates JavaScript libraries inside their jars, whose paths contain the version. */
 public final class WebJars {
 
     private WebJars() {}
 
     /**
-     * Returns the class path directory, with a trailing slash.
+     * Returns a library's class path directory, with a trailing slash.
      *
      * @param root {@code webjars}, or {@code _static} for mvnpm jars
      */

@@ -7,6 +7,8 @@ package dev.kaptan.gateway.audit;
 interface AuditBackend extends AutoCloseable {
 
     /**
+     * Writes one event.
+     *
      * @param event the event as single-line JSON
      */
     void write(byte[] event);

@@ -38,7 +38,7 @@ final class AuditBodyDecoder {
         }
     }
 
-    /** Returns null if the body cannot be decoded. */
+    /** Converts a body to JSON, or returns null if it cannot be decoded. */
     static @Nullable JsonNode decode(
             byte[] body, String contentType, RequestInfo info, boolean list) {
         String type = contentType.toLowerCase(Locale.ROOT);
@@ -53,7 +53,8 @@ final class AuditBodyDecoder {
     }
 
     /**
-     * Returns null for lists and for subresources other than status, which have their own types.
+     * Decodes a protobuf body. Returns null for lists and for subresources other than status,
+     * because their message type differs from the resource's.
      */
     private static @Nullable JsonNode protobuf(byte[] body, RequestInfo info, boolean list) {
         var kind =

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param json an {@code audit.k8s.io/v1 EventList}
  * @param events the number of events
- * @param bytes their size in the buffer
+ * @param bytes the space that the events occupy in the buffer
  */
 record AuditEventBatch(byte[] json, int events, long bytes) {
 

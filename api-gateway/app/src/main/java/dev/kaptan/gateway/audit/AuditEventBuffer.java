@@ -31,6 +31,8 @@ final class AuditEventBuffer {
     private boolean closed;
 
     /**
+     * Creates an empty buffer.
+     *
      * @param maxWaiting the maximum number of events that are not yet in a batch
      * @param maxBytes the size limit for all undelivered events
      */
@@ -60,7 +62,7 @@ final class AuditEventBuffer {
         }
     }
 
-    /** A batch also counts as full when the buffer is running out of space. */
+    /** Returns whether a batch is due: it is full, or the buffer is running out of space. */
     private boolean isFull() {
         return !waiting.isEmpty()
                 && (waiting.size() >= Math.min(maxBatchSize, maxWaiting)
@@ -69,9 +71,10 @@ final class AuditEventBuffer {
     }
 
     /**
-     * Returns the next batch once it is full or the wait expires. The batch is empty if there were
-     * no events, and null once the buffer is closed and drained. If memory runs out, the events
-     * stay in the buffer.
+     * Waits until a batch is full or {@code maxWait} expires. If building the batch runs out of
+     * memory, the events stay in the buffer.
+     *
+     * @return the batch, which may be empty, or null once the buffer is closed and drained
      */
     @Nullable AuditEventBatch next(Duration maxWait) throws InterruptedException {
         List<byte[]> events;
@@ -110,10 +113,7 @@ final class AuditEventBuffer {
         }
     }
 
-    /**
-     * Removes the next batch of events. It includes the first one even if that exceeds the size
-     * limit.
-     */
+    /** Removes the next batch of events. An oversized event forms a batch of its own. */
     private List<byte[]> take() {
         var events = new ArrayList<byte[]>();
         long bytes = 0;

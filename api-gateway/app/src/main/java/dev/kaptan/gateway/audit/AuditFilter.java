@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A servlet filter that audits requests according to a policy. It wraps authentication, so that
- * rejected credentials are audited too. {@link #afterAuthentication} runs after authentication.
+ * A servlet filter that audits requests according to a policy. It runs before authentication, so
+ * that requests with rejected credentials are audited too. The filter from {@link
+ * #afterAuthentication} handles authenticated requests.
  */
 public final class AuditFilter implements Filter, AutoCloseable {
 
@@ -49,6 +50,8 @@ public final class AuditFilter implements Filter, AutoCloseable {
     }
 
     /**
+     * Loads the audit policy and opens the backends.
+     *
      * @param files reloads the policy and the webhook's configuration
      * @param users returns the authenticated user of the current thread's request
      * @throws IllegalArgumentException if a file is invalid
@@ -137,8 +140,8 @@ public final class AuditFilter implements Filter, AutoCloseable {
     }
 
     /**
-     * Runs the chain and returns its checked exception, because {@code ScopedValue} can propagate
-     * only one exception type.
+     * Runs the chain and returns any checked exception instead of throwing it, because {@code
+     * ScopedValue} can propagate only one exception type.
      */
     private static @Nullable Exception invokeChain(
             FilterChain chain, ServletRequest request, ServletResponse response) {
@@ -150,7 +153,7 @@ public final class AuditFilter implements Filter, AutoCloseable {
         }
     }
 
-    /** Returns the filter that runs after impersonation. */
+    /** Returns the filter that records the impersonated user in the audit event. */
     public Filter afterImpersonation() {
         return (request, response, chain) -> {
             if (AuditBodyRecorder.of((HttpServletRequest) request)

@@ -51,6 +51,8 @@ final class AuditLogBackend implements AuditBackend {
     }
 
     /**
+     * Opens the audit log, creating its directory if needed.
+     *
      * @throws IllegalArgumentException if the file cannot be written
      */
     static AuditLogBackend open(
@@ -66,9 +68,9 @@ final class AuditLogBackend implements AuditBackend {
     }
 
     /**
-     * Opens the file with owner-only permissions, because events may contain API objects. Returns a
-     * stream, because an interrupt, which clients can cause, would close a channel and lose the
-     * event.
+     * Opens the file with owner-only permissions, because events may contain API objects. Uses a
+     * stream instead of a channel: a client can cause a thread interrupt, which would close a
+     * channel and lose the event.
      */
     private static FileOutputStream open(Path path) throws IOException {
         var mode = PosixFilePermissions.fromString("rw-------");

@@ -32,9 +32,7 @@ record AuditPolicy(List<AuditRule> rules, Set<AuditStage> omitStages, boolean om
         }
     }
 
-    /**
-     * @param user null if authentication failed
-     */
+    /** Returns how to audit a request. The user is null if authentication failed. */
     RequestAuditConfig decide(@Nullable User user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {

@@ -26,9 +26,7 @@ final class AuditPolicyFile {
 
     private AuditPolicyFile() {}
 
-    /**
-     * @throws IllegalArgumentException naming the file and the field
-     */
+    /** Reads a policy. Throws an IllegalArgumentException that names any invalid field. */
     static AuditPolicy read(Path file) {
         return StrictConfigReader.read(file, AuditPolicyFile::parse);
     }

@@ -36,9 +36,7 @@ record AuditRule(
         omitStages = Set.copyOf(omitStages);
     }
 
-    /**
-     * @param user null if authentication failed
-     */
+    /** Returns whether the rule applies. The user is null if authentication failed. */
     boolean matches(@Nullable User user, RequestInfo request) {
         return (users.isEmpty() || user != null && users.contains(user.name()))
                 && (groups.isEmpty()

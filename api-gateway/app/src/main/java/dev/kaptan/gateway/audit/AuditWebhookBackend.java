@@ -33,7 +33,7 @@ final class AuditWebhookBackend implements AuditBackend {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditWebhookBackend.class);
 
-    /** The timeout and number of attempts match upstream's. */
+    /** The timeout for sending one batch. It and the number of attempts match upstream. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int ATTEMPTS = 5;
@@ -60,6 +60,8 @@ final class AuditWebhookBackend implements AuditBackend {
     private final Thread collector;
 
     /**
+     * Creates a backend that sends batches to {@code receiver}.
+     *
      * @param maxBytes the size limit for undelivered events
      * @param shutdownTimeout how long {@link #close} keeps sending
      */
@@ -82,6 +84,8 @@ final class AuditWebhookBackend implements AuditBackend {
     }
 
     /**
+     * Creates a backend for the webhook that the settings describe.
+     *
      * @param files reloads the webhook's kubeconfig
      * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid
      */
@@ -176,7 +180,7 @@ final class AuditWebhookBackend implements AuditBackend {
         }
     }
 
-    /** Returns the final failure, or null once the server has accepted the batch. */
+    /** Sends a batch with retries. Returns the last failure, or null on success. */
     private @Nullable Throwable sendWithRetries(AuditEventBatch list) throws InterruptedException {
         long pause = settings.initialBackoff().toNanos();
         for (int attempt = 1; ; attempt++) {

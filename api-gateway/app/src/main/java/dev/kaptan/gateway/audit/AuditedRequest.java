@@ -57,13 +57,13 @@ final class AuditedRequest implements AuditBodyRecorder {
         write(AuditStage.REQUEST_RECEIVED, 0);
     }
 
-    /** Records the impersonated user. */
     void recordImpersonation(User user) {
         impersonated = user.equals(requestInfo.user()) ? null : user;
     }
 
     /**
-     * Also takes the name of a created object from the body, because the path does not contain it.
+     * Records the request body. For a create, it also copies the object's name into {@code
+     * objectRef}, because the path does not contain the name.
      */
     @Override
     public void recordRequestBody(byte[] body, String contentType) {
@@ -121,9 +121,7 @@ final class AuditedRequest implements AuditBodyRecorder {
         write(AuditStage.PANIC, 500);
     }
 
-    /**
-     * @param code 0 if there is no response yet
-     */
+    /** Emits a stage's event unless the policy omits it. The code is 0 before a response. */
     private void write(AuditStage stage, int code) {
         if (auditConfig.level() != AuditLevel.NONE && !auditConfig.omitted().contains(stage)) {
             sink.write(event(stage, code));

@@ -24,7 +24,9 @@ record AbacAuthorizer(List<AbacRule> rules) implements Authorizer {
     }
 
     /**
-     * @throws IllegalArgumentException naming the file and the line
+     * Reads a policy file.
+     *
+     * @throws IllegalArgumentException naming the file and the invalid line
      */
     static AbacAuthorizer read(Path file) {
         var rules = new ArrayList<AbacRule>();

@@ -25,6 +25,8 @@ record AbacRule(
     private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
 
     /**
+     * Parses one line of the policy file.
+     *
      * @throws IllegalArgumentException if the line is not a valid policy
      */
     static AbacRule of(ObjectNode line) {
@@ -64,7 +66,7 @@ record AbacRule(
                 resource.isEmpty() && namespace.isEmpty() ? ALL : "");
     }
 
-    /** A user or group of {@code *} means all authenticated users. */
+    /** Creates a rule, where a user or group of {@code *} means all authenticated users. */
     private static AbacRule subject(
             String user,
             String group,

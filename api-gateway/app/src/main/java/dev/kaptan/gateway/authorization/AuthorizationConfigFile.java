@@ -37,7 +37,7 @@ public final class AuthorizationConfigFile {
             Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1");
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Creates an authorizer, given the server's built-in ones. */
+    /** Creates a configured authorizer, given the built-in Node and RBAC authorizers. */
     private interface AuthorizerFactory {
         Authorizer create(Authorizer node, Authorizer rbac);
     }
@@ -59,6 +59,8 @@ public final class AuthorizationConfigFile {
     }
 
     /**
+     * Reads the configuration file.
+     *
      * @param policy the ABAC policy file, for authorizers of type {@code ABAC}
      * @throws IllegalArgumentException naming the file and field, if the configuration is invalid
      */

@@ -17,15 +17,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reads the fields of a configuration file strictly. An unknown field or mistyped value could be a
- * rule that would go unenforced, so it causes an {@link IllegalArgumentException}. A {@code prefix}
- * is the path of the enclosing object, such as {@code rules[0].}.
+ * Reads the fields of a configuration file strictly. An unknown field or a value of the wrong type
+ * causes an {@link IllegalArgumentException}, because ignoring it could leave a rule unenforced.
+ * Each {@code prefix} parameter is the path of the enclosing object, such as {@code rules[0].}.
  */
 public final class StrictConfigReader {
 
     private StrictConfigReader() {}
 
     /**
+     * Reads a YAML file and passes its content to {@code parser}.
+     *
      * @throws IllegalArgumentException naming the file, and the field if {@code parser} names it
      */
     public static <T> T read(Path file, Function<ObjectNode, T> parser) {
@@ -61,6 +63,8 @@ public final class StrictConfigReader {
     }
 
     /**
+     * Returns a required object field.
+     *
      * @throws IllegalArgumentException if the field is missing or not an object
      */
     public static ObjectNode required(ObjectNode parent, String prefix, String name) {

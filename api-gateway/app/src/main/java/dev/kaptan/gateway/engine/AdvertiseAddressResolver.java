@@ -8,8 +8,8 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 
 /**
- * Determines the address at which Pods reach this server, which cannot be a loopback or wildcard
- * address.
+ * Determines the address at which Pods reach this server. The result is never a loopback or
+ * wildcard address.
  */
 public final class AdvertiseAddressResolver {
 

@@ -34,6 +34,8 @@ public final class EngineStarter
     private Thread starting = Thread.currentThread();
 
     /**
+     * Creates a starter that serves a placeholder until {@link #start} succeeds.
+     *
      * @param engine creates the engine, given the server's port
      */
     public EngineStarter(IntFunction<ApiServer> engine) {

@@ -54,8 +54,8 @@ final class StartingApiServer implements ApiServer {
     }
 
     /**
-     * Fails instead of reporting a token as unknown, which would send service account tokens to a
-     * webhook.
+     * Returns an authenticator that always fails. If it reported tokens as unknown instead,
+     * ServiceAccount tokens would be sent to the token webhook.
      */
     @Override
     public TokenAuthenticator tokens() {

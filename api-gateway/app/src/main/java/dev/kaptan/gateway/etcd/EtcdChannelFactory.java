@@ -26,8 +26,8 @@ final class EtcdChannelFactory {
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
 
     /**
-     * Short, so that an unresponsive member does not delay trying the next one for Netty's default
-     * 30 seconds. It allows for one lost packet.
+     * Much shorter than Netty's 30 seconds, so that an unresponsive etcd member is skipped quickly.
+     * It still allows for one lost packet.
      */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 

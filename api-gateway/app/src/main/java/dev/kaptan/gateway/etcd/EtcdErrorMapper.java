@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 /** Maps gRPC statuses from etcd to the error reasons of the store interface. */
 final class EtcdErrorMapper {
 
-    /** etcd's {@code ErrCompacted}. The OUT_OF_RANGE code alone can also mean a future revision. */
+    /**
+     * The message of etcd's {@code ErrCompacted}. The OUT_OF_RANGE code is not enough to detect it,
+     * because etcd also uses that code for a future revision.
+     */
     private static final String COMPACTED = "required revision has been compacted";
 
     private static final Pattern CONNECTION = Pattern.compile("cause=[\\w.$]+Exception: ([^\\n]+)");

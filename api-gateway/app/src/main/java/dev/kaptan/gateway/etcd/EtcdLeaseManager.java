@@ -15,7 +15,7 @@ final class EtcdLeaseManager {
     /** The maximum time for which a lease is reused. Keys may outlive their TTL by this much. */
     private static final long REUSE_SECONDS = 60;
 
-    /** Also limits lease reuse to this percentage of the TTL. */
+    /** The maximum time for which a lease is reused, as a percentage of the TTL. */
     private static final long REUSE_PERCENT = 5;
 
     /** Limits the number of keys that one lease revocation deletes. */

@@ -27,9 +27,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Resolves a gRPC target to all configured etcd members, each with its own name for TLS. gRPC
- * sticks to the first member that it reaches, so a member that cannot serve is moved to the end of
- * the list.
+ * Resolves a gRPC target to all configured etcd members, each with its own TLS server name. gRPC
+ * stays with the first member that it reaches, so a failing member is moved to the end of the list.
  */
 final class EtcdNameResolverProvider extends NameResolverProvider {
 
@@ -40,7 +39,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
     /** How long a hanging DNS lookup for one member may delay the others. */
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Ensures that concurrent failures on one member cause only one rotation. */
+    /** The minimum time between member switches, so that concurrent failures cause one. */
     private static final Duration MIN_ROTATION_INTERVAL = Duration.ofSeconds(1);
 
     /** A blocking DNS resolver. */
@@ -118,7 +117,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
         return SCHEME.equals(target.getScheme()) ? new MemberResolver() : null;
     }
 
-    /** Resolves the names again whenever gRPC has lost all members. */
+    /** Resolves the members' host names again whenever gRPC can reach none of them. */
     private final class MemberResolver extends NameResolver {
         private @Nullable Listener2 listener;
 
@@ -147,10 +146,7 @@ final class EtcdNameResolverProvider extends NameResolverProvider {
             }
         }
 
-        /**
-         * Resolves all names concurrently, because the lookup of a removed member may take long to
-         * fail.
-         */
+        /** Resolves all host names concurrently, because a lookup may take long to fail. */
         private void resolveAll(Listener2 listener) {
             var responses =
                     orderedMembers().stream().map(this::resolveAsync).toList().stream()

@@ -39,6 +39,8 @@ final class EtcdUnaryCallExecutor {
     }
 
     /**
+     * Runs a read, retrying it if the connection is lost.
+     *
      * @param revision the requested revision, which the error reports if it has been compacted
      */
     <R> R read(String operation, long revision, Function<KVGrpc.KVBlockingStub, R> call) {

@@ -43,8 +43,8 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     /**
-     * Makes the stream fail if its member has no leader. Otherwise it would stay silent, which is
-     * indistinguishable from having no events (etcd's {@code WithRequireLeader}).
+     * The header that makes a watch stream fail if its etcd member has no leader (etcd's {@code
+     * WithRequireLeader}). Without it, the stream would silently deliver no events.
      */
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -141,7 +141,7 @@ final class EtcdWatchMultiplexer implements AutoCloseable {
         });
     }
 
-    /** One gRPC stream instance. gRPC calls it from one thread at a time. */
+    /** One watch stream, until it disconnects. gRPC calls it from one thread at a time. */
     private final class StreamSession implements StreamObserver<WatchResponse> {
         private final Map<Long, EtcdWatch> byId = new HashMap<>();
 

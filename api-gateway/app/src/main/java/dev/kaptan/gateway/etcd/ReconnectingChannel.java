@@ -8,18 +8,15 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * Makes a disconnected gRPC channel retry every half second. gRPC alone would back off for up to
- * two minutes, and the whole cluster stalls without its store. Also switches away from a member
- * that is connected but cannot serve, such as a partitioned one.
+ * Reconnects a disconnected gRPC channel every half second. gRPC alone would back off for up to two
+ * minutes, during which the whole cluster would stall. This class also switches away from an etcd
+ * member that is connected but cannot serve requests, such as a partitioned one.
  */
 final class ReconnectingChannel {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
-    /**
-     * How long calls wait for a lost connection, so that a restart causes a delay instead of an
-     * error.
-     */
+    /** How long calls wait for a reconnect, so that a store restart does not fail them. */
     private static final Duration RECONNECT_WAIT = Duration.ofSeconds(3);
 
     private final ManagedChannel channel;
@@ -69,9 +66,7 @@ final class ReconnectingChannel {
         return !lost || System.nanoTime() - lostAtNanos < RECONNECT_WAIT.toNanos();
     }
 
-    /**
-     * Tracks the channel's state and reconnects it, because it would stay idle until the next call.
-     */
+    /** Tracks the channel's state and reconnects at once instead of on the next call. */
     private void observe() {
         var state = channel.getState(connected);
         if (state == ConnectivityState.TRANSIENT_FAILURE && !lost) {

@@ -4,9 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Shares a budget, such as memory, among users. A user who already holds more than is still free is
- * refused, so one user gets about half and some is left for others. This is the dynamic queue
- * length threshold rule (Choudhury and Hahne, IEEE/ACM Transactions on Networking, 1998).
+ * Shares a budget, such as memory, among users. A request is refused if its user already holds more
+ * than the remaining free amount, so one user can take only about half of the budget. This is the
+ * dynamic queue length threshold rule (Choudhury and Hahne, IEEE/ACM Transactions on Networking,
+ * 1998).
  */
 public final class FairShareLimiter {
 
@@ -18,10 +19,7 @@ public final class FairShareLimiter {
         this.total = total;
     }
 
-    /**
-     * Returns whether the amount was granted, in which case it must be {@linkplain #release
-     * released}.
-     */
+    /** Tries to acquire an amount. On success, the caller must {@link #release} it. */
     public synchronized boolean tryAcquire(String user, long amount) {
         long free = total - inUse;
         if (amount > free || held.getOrDefault(user, 0L) > free) {
@@ -38,7 +36,7 @@ public final class FairShareLimiter {
                 user, (name, own) -> own == amount ? null : Long.valueOf(own - amount));
     }
 
-    /** Returns the total that all users hold. */
+    /** Returns the total amount that all users hold. */
     public synchronized long inUse() {
         return inUse;
     }

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Rejects creates while live objects nearly fill the heap. Running out of memory would kill the
- * process for all clients, whereas this keeps reads, updates and deletes working. Leases, reviews
- * and tokens are always accepted, because cluster components depend on them.
+ * Rejects create requests while live objects nearly fill the heap. This keeps reads, updates and
+ * deletes working, whereas running out of memory would kill the process. Leases, reviews and tokens
+ * are always accepted, because cluster components depend on them.
  */
 public final class HeapPressureFilter implements Filter {
 

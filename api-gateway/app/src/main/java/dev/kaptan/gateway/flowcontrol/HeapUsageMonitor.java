@@ -21,6 +21,8 @@ public final class HeapUsageMonitor {
     private final double threshold;
 
     /**
+     * Creates a monitor.
+     *
      * @param threshold the fraction of the old generation that counts as nearly full; the rest is
      *     headroom for requests and for controllers that still receive new objects
      */
@@ -29,8 +31,8 @@ public final class HeapUsageMonitor {
     }
 
     /**
-     * If the heap appears full, forces a collection at most once a minute to account for deleted
-     * objects.
+     * Returns whether the heap is nearly full. If it seems so, this first forces a garbage
+     * collection, at most once a minute, so that deleted objects no longer count.
      */
     public boolean isNearlyFull() {
         boolean full = oldGenPools.stream().anyMatch(this::isNearlyFull);

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * Limits concurrent requests like upstream's <a
  * href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API Priority and
  * Fairness</a>, with FlowSchemas deciding how they are queued. A watch holds a seat until it is
- * established. Streams and proxied requests never do.
+ * established. Streams and proxied requests never hold a seat.
  */
 public final class PriorityAndFairnessFilter implements Filter {
 
@@ -41,6 +41,8 @@ public final class PriorityAndFairnessFilter implements Filter {
     private final FlowControlMetrics metrics;
 
     /**
+     * Creates the filter.
+     *
      * @param maxQueueWait how long a request may wait in a queue
      */
     public PriorityAndFairnessFilter(
@@ -127,7 +129,7 @@ public final class PriorityAndFairnessFilter implements Filter {
                 "Too many requests, please try again later.", RETRY_AFTER_SECONDS);
     }
 
-    /** Returns false if the queue wait times out. The request timeout interrupts the wait. */
+    /** Waits for a seat; returns false on a queue timeout. A request timeout interrupts it. */
     private boolean await(SeatTicket ticket) throws IOException {
         try {
             return gate.await(ticket, maxQueueWaitNanos);

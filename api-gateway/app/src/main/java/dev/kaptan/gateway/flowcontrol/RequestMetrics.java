@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RequestMetrics
         implements RequestLifecycleFilter.CompletionListener, LongRunningTracker {
 
-    /** Clients control the paths, so series beyond this limit are merged into one. */
+    /** Series beyond this limit are merged into one, because labels come from client paths. */
     private static final int MAX_SERIES = 4000;
 
     private static final Duration[] BUCKETS = {
@@ -31,7 +31,7 @@ public final class RequestMetrics
         Duration.ofSeconds(15), Duration.ofSeconds(60)
     };
 
-    /** Includes the thresholds of the Kubernetes service level objectives: 1, 5 and 30 seconds. */
+    /** Histogram buckets that include the Kubernetes SLO thresholds: 1, 5 and 30 seconds. */
     private static final Duration[] SLI_BUCKETS = {
         Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(200),
         Duration.ofMillis(400), Duration.ofMillis(600), Duration.ofMillis(800),
@@ -120,8 +120,8 @@ public final class RequestMetrics
     }
 
     /**
-     * Returns whether the server timed out or shed the request. A 429 for an eviction comes from a
-     * PodDisruptionBudget instead.
+     * Returns whether the server timed out or shed the request. A 429 for an eviction does not
+     * count, because it comes from a PodDisruptionBudget.
      */
     private static boolean isTermination(RequestLabels requestLabels, int code) {
         return code == 504 || (code == 429 && !requestLabels.subresource.equals("eviction"));

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Handles all API paths: passes each request to the engine and writes its response. */
 public final class ApiHandler implements HttpRequestHandler {
 
-    /** Smaller responses bypass the memory budget, because the concurrency limit bounds them. */
+    /** Responses below this size skip the memory budget; the concurrency limit bounds them. */
     private static final int COUNTED_FROM_BYTES = 16 * 1024;
 
     private static final int RETRY_AFTER_SECONDS = 1;
@@ -38,6 +38,8 @@ public final class ApiHandler implements HttpRequestHandler {
     private final FairShareLimiter responseMemory;
 
     /**
+     * Creates the handler.
+     *
      * @param requestMemory the memory budget in bytes for all request bodies
      * @param responseMemory the memory budget in bytes for all responses until they are written
      */
@@ -79,8 +81,8 @@ public final class ApiHandler implements HttpRequestHandler {
     }
 
     /**
-     * Writes a response within the memory budget, or fails with 429. A slow client keeps its
-     * response in memory.
+     * Writes a response, or fails with 429 if the memory budget for responses is used up. The
+     * budget is needed because a response stays in memory until a slow client has read it.
      */
     private void write(
             ApiResponse.Document document, HttpServletRequest request, HttpServletResponse response)

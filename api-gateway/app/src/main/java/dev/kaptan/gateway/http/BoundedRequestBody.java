@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A request body of at most 3 MiB, upstream's {@code MaxRequestBodyBytes}. It counts against the
- * shared memory budget for bodies from its first byte until it is closed.
+ * A request body of at most 3 MiB, upstream's {@code MaxRequestBodyBytes}. The bytes read count
+ * against a memory budget shared by all request bodies, until this body is closed.
  */
 final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
 
@@ -26,9 +26,6 @@ final class BoundedRequestBody implements ApiRequest.Body, AutoCloseable {
     private final FairShareLimiter memory;
     private long reservedBytes;
 
-    /**
-     * @param memory the shared budget, in bytes
-     */
     BoundedRequestBody(HttpServletRequest request, String user, FairShareLimiter memory) {
         this.request = request;
         this.user = user;

@@ -16,7 +16,7 @@ import java.util.zip.GZIPOutputStream;
 /** Writes non-streaming responses, compressing them if that is worthwhile. */
 final class DocumentResponseWriter {
 
-    /** Upstream's threshold, below which compression costs more time than it saves. */
+    /** The minimum response size to compress, as in upstream. */
     private static final int COMPRESSED_FROM_BYTES = 128 * 1024;
 
     /** The user agents that get indented JSON by default, as in upstream. */
@@ -80,10 +80,7 @@ final class DocumentResponseWriter {
                         .anyMatch(each -> each.equals(tag) || each.equals("*"));
     }
 
-    /**
-     * Returns whether to indent JSON: as the client requests, and by default for browsers and
-     * similar tools.
-     */
+    /** Returns whether to indent JSON. Without {@code pretty}, the User-Agent decides. */
     private static boolean shouldPrettyPrint(Document document, HttpServletRequest request) {
         if (!document.contentType().startsWith("application/json")) {
             return false;

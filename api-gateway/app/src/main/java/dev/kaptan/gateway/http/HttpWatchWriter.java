@@ -10,10 +10,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Streams a watch over plain HTTP: one line per event in a chunked response or, for binary
- * encodings, a four-byte length followed by the event. The headers are sent with the first flush,
- * once the watch is established, so it includes every write that the client makes after receiving
- * them.
+ * Streams a watch over plain HTTP in a chunked response. Each event is one line or, for binary
+ * encodings, a four-byte length followed by the event. The headers are sent only once the watch is
+ * established, so the watch sees every write that the client makes after receiving them.
  */
 final class HttpWatchWriter {
 

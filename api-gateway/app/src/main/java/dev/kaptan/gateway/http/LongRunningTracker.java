@@ -8,7 +8,7 @@ public interface LongRunningTracker {
 
     ActiveRequest begin(RequestInfo info);
 
-    /** A handle for an active watch or stream, to be ended once. */
+    /** A handle for an active watch or stream. Call {@code end} exactly once. */
     @FunctionalInterface
     interface ActiveRequest {
         void end();

@@ -11,7 +11,8 @@ import java.io.IOException;
 
 /**
  * Serves Actuator's Prometheus endpoint at {@code /metrics}, authorized like any non-resource URL.
- * Actuator's own mapping would load all of Spring MVC's annotation support for this one path.
+ * Actuator's own handler mapping is not used, because it would load all of Spring MVC's annotation
+ * support for this one path.
  */
 public final class MetricsHandler implements HttpRequestHandler {
 

@@ -39,7 +39,8 @@ public record RequestContext(RequestInfo info, QueryParameters query, LongAdder 
     }
 
     /**
-     * Returns whether shutdown waits for this request. It skips streams, which may last for hours.
+     * Returns whether shutdown waits for this request. Streams such as exec are not awaited,
+     * because they may last for hours.
      */
     boolean isAwaitedOnShutdown() {
         return !isLongRunning() || info.verb().equals("watch");

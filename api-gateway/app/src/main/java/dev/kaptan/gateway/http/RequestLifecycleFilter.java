@@ -141,7 +141,7 @@ public final class RequestLifecycleFilter implements Filter {
 
     /**
      * Drains a short request body before an error response. Otherwise the HTTP/2 stream is reset,
-     * and some clients report the reset instead.
+     * and some clients report the reset instead of the error.
      */
     private static void drainBody(ApiException failure, HttpServletRequest request) {
         long length = request.getContentLengthLong();

@@ -9,15 +9,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Enforces request timeouts by interrupting request threads. One sweeper checks all requests every
- * few seconds, because a timer per request would cost more than most requests do. It checks earlier
- * for clients with a shorter timeout.
+ * Enforces request timeouts by interrupting request threads. One sweeper thread checks all requests
+ * every few seconds, because a timer per request would cost more than most requests do. A client
+ * that asks for a shorter timeout triggers an earlier sweep.
  */
 public final class RequestTimeoutEnforcer implements AutoCloseable {
 
     private static final long SWEEP_NANOS = 2_000_000_000L;
 
-    /** The minimum interval between sweeps, however many clients need an early one. */
+    /** The minimum interval between two checks of all request deadlines. */
     private static final long PAUSE_MILLIS = 20;
 
     private final long limitNanos;
@@ -30,7 +30,7 @@ public final class RequestTimeoutEnforcer implements AutoCloseable {
         sweeper = Thread.ofVirtual().name("request-deadlines").start(this::sweep);
     }
 
-    /** Starts the deadline of the request on the calling thread. Closing the result cancels it. */
+    /** Starts the timeout for the current thread's request. Closing the result cancels it. */
     Deadline begin(RequestContext requestContext) {
         var deadline = new Deadline(Thread.currentThread(), System.nanoTime() + limitNanos);
         if (!requestContext.isLongRunning()) {
@@ -78,8 +78,8 @@ public final class RequestTimeoutEnforcer implements AutoCloseable {
         }
 
         /**
-         * Interrupts the request if its deadline has passed. Returns the remaining nanoseconds, or
-         * {@code Long.MAX_VALUE} if none remain.
+         * Interrupts the request if its deadline has passed. Returns the nanoseconds until the
+         * deadline, or {@code Long.MAX_VALUE} if it has passed or was cancelled.
          */
         private synchronized long interruptIfPassed(long now) {
             if (closed || passed) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decodes paths and queries like Go's net/url. A path is decoded once and entirely, so {@code %2F}
- * is a separator like {@code /}. A plus sign means a space only in queries.
+ * Decodes paths and queries like Go's net/url. The whole path is decoded before it is split, so
+ * {@code %2F} is a separator like {@code /}. A plus sign means a space only in queries.
  */
 final class RequestUriDecoder {
 

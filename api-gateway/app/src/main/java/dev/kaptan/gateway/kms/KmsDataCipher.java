@@ -12,8 +12,9 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Upstream's AES-GCM scheme for KMS v2. A value starts with 32 random bytes, used to derive its
- * data key from the seed (HKDF, RFC 5869), and a random nonce.
+ * Upstream's AES-GCM scheme for KMS v2. Each encrypted value starts with 32 random bytes and a
+ * random nonce. The value's data key is derived from those 32 bytes and the seed with HKDF (RFC
+ * 5869).
  */
 record KmsDataCipher(SecretKey seed) {
 
@@ -27,9 +28,7 @@ record KmsDataCipher(SecretKey seed) {
         return new KmsDataCipher(new SecretKeySpec(seed, "AES"));
     }
 
-    /**
-     * @param context additional authenticated data
-     */
+    /** Encrypts a value, with {@code context} as additional authenticated data. */
     byte[] seal(byte[] plain, byte[] context, SecureRandom random) throws GeneralSecurityException {
         byte[] head = new byte[INFO + NONCE];
         random.nextBytes(head);
@@ -45,10 +44,7 @@ record KmsDataCipher(SecretKey seed) {
                 .doFinal(sealed, INFO + NONCE, sealed.length - INFO - NONCE);
     }
 
-    /**
-     * Decrypts a value from before upstream introduced seeds, where the seed itself is the data
-     * key.
-     */
+    /** Decrypts a value in upstream's older format, which uses the seed as the data key. */
     byte[] openLegacy(byte[] sealed, byte[] context) throws GeneralSecurityException {
         requireLength(sealed, NONCE);
         return cipher(Cipher.DECRYPT_MODE, seed, sealed, 0, context)

@@ -27,9 +27,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * Envelope encryption with a seed that a KMS plugin encrypts, as in upstream. The plugin's status
- * is checked periodically, and a new seed is generated whenever its key changes. If the plugin is
- * down, writes continue for three minutes, and previously read values stay readable.
+ * Encrypts values with keys derived from a seed, which a KMS plugin encrypts (upstream's KMS v2
+ * envelope encryption). The plugin's status is checked periodically, and a new seed is generated
+ * whenever the plugin's key changes. If the plugin is down, writes continue for three minutes, and
+ * previously read values stay readable.
  */
 final class KmsEnvelopeKey implements EncryptionKey {
 
@@ -39,7 +40,7 @@ final class KmsEnvelopeKey implements EncryptionKey {
     private static final EncryptedDEKSourceType SEED =
             EncryptedDEKSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
-    /** How long a healthy and an unhealthy status are cached, as in upstream. */
+    /** How long the plugin's status is cached, depending on its health, as in upstream. */
     private static final Duration HEALTHY_TTL = Duration.ofSeconds(20);
 
     private static final Duration UNHEALTHY_TTL = Duration.ofSeconds(3);
@@ -70,8 +71,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
     /**
      * The seed currently used for encryption.
      *
-     * @param head the header of all values that it encrypts
-     * @param end its expiry in nanoseconds, unless a healthy status extends it
+     * @param head the header of all values encrypted with this seed
+     * @param end the expiry time in nanoseconds, which each healthy plugin status extends
      */
     private record CurrentSeed(KmsDataCipher cipher, EncryptedObject head, long end) {}
 
@@ -90,6 +91,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
     private record DecryptedSeed(@Nullable KmsDataCipher cipher, String rejection, long nanos) {}
 
     /**
+     * Creates a key that is backed by a KMS plugin.
+     *
      * @param lostKeyTimeout how long a healthy plugin must reject a key before the key counts as
      *     lost
      */
@@ -131,7 +134,7 @@ final class KmsEnvelopeKey implements EncryptionKey {
                 : cipher.openLegacy(data, context);
     }
 
-    /** A value is stale if the plugin's key has changed since it was written. */
+    /** Returns whether a value was written with an older plugin key or an older format. */
     @Override
     public boolean isStale(byte[] stored, int from) throws GeneralSecurityException {
         EncryptedObject value = value(stored, from);
@@ -148,6 +151,8 @@ final class KmsEnvelopeKey implements EncryptionKey {
     }
 
     /**
+     * Returns the seed for encrypting new values.
+     *
      * @throws StoreException UNAVAILABLE if the plugin has been down for too long
      */
     private CurrentSeed seed() {

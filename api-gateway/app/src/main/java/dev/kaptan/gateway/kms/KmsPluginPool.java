@@ -21,8 +21,8 @@ public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
     private record PluginSettings(String name, Path socket, Duration timeout) {}
 
     /**
-     * How long a plugin must reject a key before it counts as lost. A KMS may briefly reject calls
-     * at startup or when throttling.
+     * How long a plugin must keep rejecting a key before the key counts as lost. A KMS may briefly
+     * reject calls at startup or when throttling.
      */
     private static final Duration LOST_KEY_TIMEOUT = Duration.ofSeconds(30);
 

@@ -23,7 +23,7 @@ final class BackendConnection implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The timeout for the response head. The stream that follows may stay idle indefinitely. */
+    /** The timeout for the response headers. The body may stay idle indefinitely. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Socket socket;
@@ -46,11 +46,7 @@ final class BackendConnection implements AutoCloseable {
         return open(tls, host, port, nodeName, RESPONSE_TIMEOUT);
     }
 
-    /**
-     * Like {@link #open(SSLContext, String, int, String)}.
-     *
-     * @param responseTimeout how long to wait for the response
-     */
+    /** Like {@link #open(SSLContext, String, int, String)}, with a custom response timeout. */
     static BackendConnection open(
             @Nullable SSLContext tls,
             String host,
@@ -78,13 +74,13 @@ final class BackendConnection implements AutoCloseable {
         }
     }
 
-    /** Sends a request without a body and reads the response head. */
+    /** Sends a GET request and reads the response's status line and headers. */
     Http1Response get(String target, Map<String, String> headers) throws IOException {
         send("GET", target, headers.entrySet());
         return readResponse("GET", false);
     }
 
-    /** Sends the request head. */
+    /** Sends the request line and headers. */
     void send(String method, String target, Collection<Map.Entry<String, String>> headers)
             throws IOException {
         var head = new StringBuilder();
@@ -103,11 +99,7 @@ final class BackendConnection implements AutoCloseable {
         out.flush();
     }
 
-    /**
-     * Reads the response head.
-     *
-     * @param noTimeout whether to wait without a timeout
-     */
+    /** Reads the status line and headers, waiting indefinitely if {@code noTimeout} is set. */
     Http1Response readResponse(String method, boolean noTimeout) throws IOException {
         if (noTimeout) {
             socket.setSoTimeout(0);

@@ -19,7 +19,7 @@ public final class ExtensionServerClient implements ExtensionServerInvoker {
 
     private static final User SELF = User.of("system:kube-aggregator", User.MASTERS_GROUP);
 
-    /** Stops an extension server from filling the heap. */
+    /** The response size limit, which keeps an extension server from filling the heap. */
     private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     private final ExtensionTlsContextCache tls;

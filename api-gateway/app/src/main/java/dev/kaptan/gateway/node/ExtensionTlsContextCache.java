@@ -26,6 +26,8 @@ public final class ExtensionTlsContextCache {
     private final Map<ContextKey, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
+     * Creates an empty cache.
+     *
      * @param identity this server's client certificate for extension servers, or null if it has
      *     none
      */
@@ -34,6 +36,8 @@ public final class ExtensionTlsContextCache {
     }
 
     /**
+     * Returns the TLS context for a server, creating it if needed.
+     *
      * @throws IllegalArgumentException if the CA bundle cannot be parsed
      */
     SSLContext of(ExtensionServer server) {

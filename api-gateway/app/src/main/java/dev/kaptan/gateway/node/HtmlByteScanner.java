@@ -40,7 +40,7 @@ final class HtmlByteScanner {
         return limit < 0 ? END : buffer[position] & 0xff;
     }
 
-    /** Copies the next byte if it matches, ignoring case. */
+    /** Copies the next byte to the output if it is the given character, ignoring case. */
     boolean pass(char lowerCase) throws IOException {
         if (Character.toLowerCase(peek()) != lowerCase) {
             return false;
@@ -56,7 +56,8 @@ final class HtmlByteScanner {
     }
 
     /**
-     * Consumes up to {@code max} bytes without copying them, and returns one character per byte.
+     * Consumes up to {@code max} matching bytes without copying them to the output, and returns
+     * them as Latin-1 text.
      */
     String take(IntPredicate predicate, int max) throws IOException {
         var text = new StringBuilder();

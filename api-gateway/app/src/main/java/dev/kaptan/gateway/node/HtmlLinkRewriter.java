@@ -34,7 +34,7 @@ final class HtmlLinkRewriter {
 
     private static final int MAX_NAME_LENGTH = 16;
 
-    /** Longer values are data rather than links, so only their beginning is examined. */
+    /** Longer attribute values are inline data, not links, so only their start is examined. */
     private static final int MAX_LINK_LENGTH = 8 * 1024;
 
     private final HtmlByteScanner html;

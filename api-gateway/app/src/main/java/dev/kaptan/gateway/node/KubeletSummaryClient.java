@@ -13,7 +13,7 @@ import javax.net.ssl.SSLContext;
 /** Reads {@code /stats/summary} from kubelets, with one connection per call. */
 public final class KubeletSummaryClient implements KubeletStatsReader {
 
-    /** Stops a kubelet from filling the heap. This is enough for some ten thousand containers. */
+    /** The response size limit, which protects the heap. It fits about 10,000 containers. */
     private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
@@ -21,9 +21,7 @@ public final class KubeletSummaryClient implements KubeletStatsReader {
 
     private final @Nullable SSLContext tls;
 
-    /**
-     * @param tls null if the gateway has no kubelet credentials
-     */
+    /** Creates a client. {@code tls} is null if the gateway has no kubelet credentials. */
     public KubeletSummaryClient(@Nullable SSLContext tls) {
         this.tls = tls;
     }

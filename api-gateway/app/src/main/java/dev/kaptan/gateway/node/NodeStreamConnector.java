@@ -32,9 +32,7 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
     private final @Nullable SSLContext tls;
     private final LongRunningTracker longRunning;
 
-    /**
-     * @param tls null if the gateway has no kubelet credentials
-     */
+    /** Creates a connector. {@code tls} is null if the gateway has no kubelet credentials. */
     public NodeStreamConnector(@Nullable SSLContext tls, LongRunningTracker longRunning) {
         this.tls = tls;
         this.longRunning = longRunning;
@@ -112,8 +110,8 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
     }
 
     /**
-     * With Kaptan's own {@code hangUp=true} query parameter, a command is terminated when its
-     * client disconnects.
+     * Forwards Kaptan's {@code hangUp=true} query parameter, which makes the kubelet terminate an
+     * exec command when its client disconnects.
      */
     private static NodeStream withHangUp(NodeStream stream, QueryParameters query) {
         return query.flag("hangUp") && stream.pathAndQuery().startsWith("/exec/")

@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Relays the request body and the response after the request head has been sent to a backend. After
- * a protocol upgrade, it tunnels both directions.
+ * Relays the request body and the response, once the request headers have been sent to a backend.
+ * After a protocol upgrade, it tunnels both directions.
  */
 record ProxyExchange(LongRunningTracker longRunning) {
 
@@ -33,6 +33,8 @@ record ProxyExchange(LongRunningTracker longRunning) {
     }
 
     /**
+     * Relays the exchange, or tunnels it if {@code upgrade} names a protocol.
+     *
      * @param links rewrites the Location header and HTML links; null to leave them unchanged
      */
     void relay(

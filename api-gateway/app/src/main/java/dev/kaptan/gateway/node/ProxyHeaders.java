@@ -27,6 +27,8 @@ final class ProxyHeaders {
     private ProxyHeaders() {}
 
     /**
+     * Returns the headers to send to the backend.
+     *
      * @param upgrade the protocol that the client wants to upgrade to, or empty
      * @param prefix the part of the client's path that precedes the backend's path
      * @param path the path that the backend sees

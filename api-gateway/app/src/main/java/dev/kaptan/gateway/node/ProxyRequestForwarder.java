@@ -26,8 +26,10 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
     private final ProxyExchange exchange;
 
     /**
-     * @param nodes null if the gateway has no kubelet credentials
-     * @param others the context for servers whose identity is not verified
+     * Creates a forwarder.
+     *
+     * @param nodes the TLS context for kubelets; null if the gateway has no kubelet credentials
+     * @param others the TLS context for all other servers, whose identity is not verified
      */
     public ProxyRequestForwarder(
             @Nullable SSLContext nodes, SSLContext others, LongRunningTracker longRunning) {

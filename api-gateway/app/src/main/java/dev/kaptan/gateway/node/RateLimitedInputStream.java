@@ -13,17 +13,16 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits a stream to a number of bytes per second. Browser WebSockets have no backpressure, so a
- * web page requests a rate in the query to slow down the sender.
+ * web page uses a query parameter to ask for a rate that it can handle.
  */
 final class RateLimitedInputStream extends FilterInputStream {
 
-    /** The query parameter, a Kaptan extension. */
+    /** The query parameter that sets the rate limit. This is a Kaptan extension. */
     private static final String PARAMETER = "bytesPerSecond";
 
-    /** The allowed burst after an idle period, as time at the configured rate. */
+    /** After an idle period, a burst may carry the bytes allowed in this much time. */
     private static final long BURST_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /** Sleeps for a number of nanoseconds. */
     @FunctionalInterface
     interface Sleeper {
         void sleep(long nanos) throws InterruptedException;
@@ -46,7 +45,7 @@ final class RateLimitedInputStream extends FilterInputStream {
     }
 
     /**
-     * Returns the stream unchanged if the client specifies no rate.
+     * Limits the stream to the rate in the query, if the client specifies one.
      *
      * @throws ApiException 400 if the rate is not a number of at least 10000
      */

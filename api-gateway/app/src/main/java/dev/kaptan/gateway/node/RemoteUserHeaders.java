@@ -43,16 +43,14 @@ final class RemoteUserHeaders {
     }
 
     /**
-     * Headers are written in Latin-1, so UTF-8 is passed through byte by byte to keep names
-     * distinct.
+     * Creates a header whose value is sent as UTF-8 bytes. Headers are written in Latin-1, which
+     * would otherwise make different non-Latin user names look the same.
      */
     private static Map.Entry<String, String> header(String name, String value) {
         return Map.entry(PREFIX + name, new String(value.getBytes(UTF_8), ISO_8859_1));
     }
 
-    /**
-     * Percent-encodes characters that are not allowed in a header name, which is case-insensitive.
-     */
+    /** Percent-encodes the characters of a key that are not allowed in a header name. */
     private static String escaped(String key) {
         var escaped = new StringBuilder();
         for (byte each : key.getBytes(UTF_8)) {

@@ -27,7 +27,7 @@ final class RequestBodyForwarder implements AutoCloseable {
         this.copying = copying;
     }
 
-    /** Returns whether the length is unknown, in which case the body is sent chunked. */
+    /** Returns whether the request body has no known length and must be sent chunked. */
     static boolean isChunked(HttpServletRequest request) {
         return request.getHeader("Content-Length") == null
                 && request.getHeader("Transfer-Encoding") != null;

@@ -33,7 +33,9 @@ record StreamUpgrade(
     }
 
     /**
-     * @throws ApiException if the client requests neither protocol
+     * Returns the upgrade that the client requests.
+     *
+     * @throws ApiException if it requests neither WebSocket nor SPDY
      */
     static StreamUpgrade of(HttpServletRequest request) {
         if (WebSocketProtocols.isUpgradeRequest(request)) {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /**
- * Streams a log over WebSocket in arbitrarily split messages, either binary or base64 text. Client
- * messages are ignored. Public because Jetty calls endpoints by reflection.
+ * Streams a log over WebSocket as binary or base64 text messages, which may split lines anywhere.
+ * Client messages are ignored. Public because Jetty calls endpoints by reflection.
  */
 public final class WebSocketLogStream implements Session.Listener.AutoDemanding {
 

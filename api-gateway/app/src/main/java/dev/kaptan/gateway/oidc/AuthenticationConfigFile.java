@@ -42,9 +42,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
         issuers = List.copyOf(issuers);
     }
 
-    /**
-     * @throws IllegalArgumentException naming the file and the field
-     */
+    /** Reads the file. Throws an IllegalArgumentException that names any invalid field. */
     static AuthenticationConfigFile read(Path file) {
         return StrictConfigReader.read(file, AuthenticationConfigFile::parse);
     }
@@ -149,6 +147,8 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
     }
 
     /**
+     * Parses one entry of {@code claimMappings}.
+     *
      * @param prefixed whether a {@code claim} mapping must set {@code prefix}, even if empty
      */
     private static ClaimMapping mapping(

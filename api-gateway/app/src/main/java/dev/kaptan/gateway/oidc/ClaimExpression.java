@@ -24,6 +24,8 @@ record ClaimExpression(String text, String variable, CelProgram program) {
     private static final long MAX_COST = 1_000_000;
 
     /**
+     * Compiles an expression.
+     *
      * @throws IllegalArgumentException naming the field, if the expression does not compile
      */
     static ClaimExpression of(String text, String variable, String field) {

@@ -23,7 +23,7 @@ sealed interface ClaimMapping {
         return values.isEmpty() ? "" : values.getFirst();
     }
 
-    /** Uses a claim, with a prefix that distinguishes it from the users of other issuers. */
+    /** Uses a claim's value, with a prefix that keeps names from different issuers distinct. */
     record FromClaim(String name, String prefix) implements ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {

@@ -36,12 +36,12 @@ record ClaimsToUserMapper(
     @FunctionalInterface
     interface ValidationRule {
 
-        /**
-         * @throws InvalidTokenException if the rule is violated
-         */
+        /** Throws an {@link InvalidTokenException} if the value violates the rule. */
         void check(ObjectNode value);
 
         /**
+         * Returns a rule that requires a CEL expression to be true.
+         *
          * @param message the message for the log, or empty for a default that quotes the expression
          */
         static ValidationRule expression(ClaimExpression expression, String message) {
@@ -66,6 +66,8 @@ record ClaimsToUserMapper(
     }
 
     /**
+     * Returns the user that a token's claims describe.
+     *
      * @throws InvalidTokenException if the claims fail validation
      */
     User user(ObjectNode token) {

@@ -37,9 +37,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * The public keys of one OIDC issuer, in Nimbus's cache. Keys older than ten minutes are refreshed
- * in the background, so that revoked keys disappear. The last keys stay valid while the provider is
- * unreachable. They are fetched at most twice in ten seconds.
+ * The public keys of one OIDC issuer, cached by the Nimbus JOSE library. Keys older than ten
+ * minutes are refreshed in the background, so that revoked keys disappear. The last fetched keys
+ * stay valid while the provider is unreachable. Keys are fetched at most twice in ten seconds.
  */
 final class JwksSource implements JWKSource<SecurityContext> {
 
@@ -110,7 +110,7 @@ final class JwksSource implements JWKSource<SecurityContext> {
         }
     }
 
-    /** Returns null if a fetch is needed but fails or is rate-limited. */
+    /** Returns the issuer's keys, or null if a required fetch fails or is rate-limited. */
     private @Nullable JWKSet keys(JWKSetCacheRefreshEvaluator refresh) {
         try {
             return cache.getJWKSet(refresh, clock.millis(), null);

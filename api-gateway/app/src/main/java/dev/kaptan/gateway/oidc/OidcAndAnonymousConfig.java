@@ -17,8 +17,10 @@ public record OidcAndAnonymousConfig(
         OidcAuthenticator tokens, @Nullable AnonymousAccess anonymous) {
 
     /**
+     * Reads the configuration from a file.
+     *
      * @param file upstream's {@code AuthenticationConfiguration}
-     * @param before the previous rules, or null at startup
+     * @param before the previous configuration, or null at startup
      * @throws IllegalArgumentException naming the file and field, if the configuration is invalid
      */
     public static OidcAndAnonymousConfig read(
@@ -31,7 +33,9 @@ public record OidcAndAnonymousConfig(
     }
 
     /**
-     * @param provider null if there is none
+     * Creates the configuration from the legacy {@code --oidc-*} settings.
+     *
+     * @param provider the OIDC provider, or null if there is none
      * @throws IllegalArgumentException naming the invalid setting
      */
     public static OidcAndAnonymousConfig of(@Nullable OidcSettings provider, Clock clock) {

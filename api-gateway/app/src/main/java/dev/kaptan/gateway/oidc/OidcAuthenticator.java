@@ -48,8 +48,10 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     }
 
     /**
-     * @param before the previous authenticator or null; its cached keys are kept for providers with
-     *     unchanged connection settings, which may be down right now
+     * Creates an authenticator for the trusted issuers.
+     *
+     * @param before the previous authenticator, or null. Its cached keys are reused for providers
+     *     with unchanged connection settings, because a provider may be down right now
      */
     static OidcAuthenticator of(
             Collection<OidcIssuer> trusted, @Nullable OidcAuthenticator before, Clock clock) {
@@ -74,7 +76,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
                 : null;
     }
 
-    /** Returns null for tokens of other issuers, leaving them to other authenticators. */
+    /** Verifies an ID token. Returns null if it is not from a trusted issuer. */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         if (issuers.isEmpty()) {
@@ -95,7 +97,10 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         }
     }
 
-    /** The decoder checks only the signature, and like upstream accepts any {@code typ} header. */
+    /**
+     * Returns a decoder that checks only the signature. Like upstream, it accepts any {@code typ}
+     * header.
+     */
     private static JwtDecoder decoder(OidcIssuer issuer, JwksSource keys) {
         var algorithms =
                 issuer.algorithms().stream().map(JWSAlgorithm::parse).collect(Collectors.toSet());
@@ -121,7 +126,10 @@ public final class OidcAuthenticator implements TokenAuthenticator {
         }
     }
 
-    /** Replaces Spring's timestamp validator, which would allow clock skew for {@code exp} too. */
+    /**
+     * Checks the token's validity period and audience. Spring's timestamp validator is not used,
+     * because it would also allow clock skew for {@code exp}.
+     */
     private void requireValidTimeAndAudience(Jwt jwt, OidcIssuer issuer) {
         Instant now = clock.instant();
         Instant expires = jwt.getExpiresAt();

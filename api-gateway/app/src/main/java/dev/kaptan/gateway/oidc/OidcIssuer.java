@@ -21,7 +21,7 @@ record OidcIssuer(
         Set<String> algorithms,
         ClaimsToUserMapper rules) {
 
-    /** Upstream's algorithms, none of which uses a shared secret. */
+    /** The signing algorithms that upstream supports. None of them uses a shared secret. */
     static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512");
 

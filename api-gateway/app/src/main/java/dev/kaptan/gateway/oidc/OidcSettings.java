@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * Upstream's legacy {@code --oidc-*} settings for one provider.
  *
  * @param clientId the required token audience
- * @param usernamePrefix {@code -} for no prefix; if empty, the issuer and {@code #}, except for the
- *     {@code email} claim
+ * @param usernamePrefix {@code -} for no prefix. If empty, the prefix is the issuer URL and {@code
+ *     #}, or nothing if the user name claim is {@code email}
  * @param groupsClaim empty if tokens carry no groups
  * @param algorithms the allowed signing algorithms, named as in RFC 7518
  * @param requiredClaims the claims and values that tokens must have
@@ -47,6 +47,8 @@ public record OidcSettings(
     }
 
     /**
+     * Converts the settings to an issuer.
+     *
      * @throws IllegalArgumentException naming the invalid field as it would appear in an {@code
      *     AuthenticationConfiguration}
      */
@@ -84,7 +86,10 @@ public record OidcSettings(
         return file;
     }
 
-    /** Like upstream, prefixes names by default to keep the users of different issuers distinct. */
+    /**
+     * Returns the user name prefix. As in upstream, it defaults to the issuer URL, which keeps the
+     * users of different issuers distinct.
+     */
     private String effectiveUsernamePrefix() {
         return switch (usernamePrefix) {
             case "-" -> "";

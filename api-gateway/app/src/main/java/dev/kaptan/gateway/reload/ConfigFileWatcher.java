@@ -25,8 +25,8 @@ public final class ConfigFileWatcher implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("config-file-watcher").start(this::run);
 
     /**
-     * Returns a supplier of the files' current value. After an invalid change, it keeps the
-     * previous value.
+     * Loads a value from files and returns a supplier of its latest version. After an invalid
+     * change, the supplier keeps the previous value.
      *
      * @throws RuntimeException from the reader, if the files are invalid now
      */
@@ -61,7 +61,7 @@ public final class ConfigFileWatcher implements AutoCloseable {
         }
     }
 
-    /** Polls one value and logs any failure, so that the other files are still polled. */
+    /** Reloads one value if needed. Failures are only logged, so that polling continues. */
     private static void poll(ReloadingValue<?> value) {
         try {
             value.poll();

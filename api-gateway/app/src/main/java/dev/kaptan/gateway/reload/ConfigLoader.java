@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public interface ConfigLoader<T> {
 
     /**
+     * Loads the value.
+     *
      * @param before the previously loaded value, or null at startup
      * @throws RuntimeException explaining why the files are invalid
      */

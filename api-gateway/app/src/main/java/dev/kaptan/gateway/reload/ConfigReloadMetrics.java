@@ -21,11 +21,15 @@ public final class ConfigReloadMetrics implements ReloadListener {
     private final OutcomeMeters failure;
 
     /**
-     * @param seconds the epoch time of the last occurrence, or 0 for never
+     * The meters for one reload outcome, success or failure.
+     *
+     * @param seconds the epoch time of the last such reload, or 0 if there was none
      */
     private record OutcomeMeters(Counter count, AtomicLong seconds) {}
 
     /**
+     * Registers the metrics.
+     *
      * @param configuration {@code authentication}, {@code authorization} or {@code encryption}
      */
     public ConfigReloadMetrics(String configuration, MeterRegistry meters, Clock clock) {

@@ -8,6 +8,8 @@ public interface ReloadListener {
     ReloadListener NONE = usable -> {};
 
     /**
+     * Called after the files have changed.
+     *
      * @param usable whether the new content was applied
      */
     void changed(boolean usable);

@@ -40,6 +40,8 @@ final class ReloadingValue<T> implements Supplier<T> {
     private @Nullable String error;
 
     /**
+     * Loads the initial value.
+     *
      * @param referencedFiles returns the other files that a value was loaded from
      */
     ReloadingValue(
@@ -98,8 +100,8 @@ final class ReloadingValue<T> implements Supplier<T> {
     }
 
     /**
-     * Loads again if new referenced files are found, because they may have changed before they were
-     * watched.
+     * Loads the value. If it refers to new files, watches them and loads it again, because they may
+     * have changed in between.
      */
     private T load(@Nullable T before) {
         T created = reader.read(before);
@@ -118,7 +120,7 @@ final class ReloadingValue<T> implements Supplier<T> {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    /** An unreadable file counts as empty. */
+    /** Returns the content of each file. An unreadable file counts as empty. */
     private List<ByteBuffer> contents() {
         var contents = new ArrayList<ByteBuffer>();
         for (Path file : files) {

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class AuthenticationFailureThrottle {
 
-    /** The number of failures without a delay. The count decays by one per second. */
+    /** The number of failures before delays start. An address's count drops by one a second. */
     private static final int UNDELAYED_FAILURES = 10;
 
     private static final long STEP_MILLIS = 100;
@@ -25,7 +25,7 @@ final class AuthenticationFailureThrottle {
 
     private static final int MAX_ADDRESSES = 10_000;
 
-    /** Sleeps. Tests replace it. */
+    /** An abstraction of {@code Thread.sleep} for tests. */
     @FunctionalInterface
     interface Sleeper {
         void sleep(long millis) throws InterruptedException;
@@ -78,7 +78,10 @@ final class AuthenticationFailureThrottle {
         return Math.clamp((left + 1 - UNDELAYED_FAILURES) * STEP_MILLIS, 0, MAX_DELAY_MILLIS);
     }
 
-    /** Groups IPv6 addresses by /64, because one client controls the whole network (RFC 6177). */
+    /**
+     * Returns the key to count failures under: the address, or its /64 network for IPv6, because
+     * one client controls that whole network (RFC 6177).
+     */
     private static String network(String address) {
         String[] groups = address.replaceAll("[\\[\\]]", "").split(":", -1);
         return groups.length < 8

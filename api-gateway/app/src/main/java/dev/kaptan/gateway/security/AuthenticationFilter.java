@@ -74,8 +74,8 @@ final class AuthenticationFilter implements Filter {
     }
 
     /**
-     * Returns the authenticated user, or null. Adds the reason for invalid credentials to {@code
-     * rejected}, which clients must not see.
+     * Returns the authenticated user, or null. If the credentials are invalid, adds the reason to
+     * {@code rejected}; clients must not see these reasons.
      */
     private @Nullable UserAuthenticationToken verify(
             @Nullable Authentication credentials, List<String> rejected) {

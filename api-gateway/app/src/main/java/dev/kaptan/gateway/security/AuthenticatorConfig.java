@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The bearer token authenticators other than the one for service accounts, and the anonymous access
- * settings.
+ * The anonymous access settings and all bearer token authenticators except the one for service
+ * accounts.
  *
  * @param local tried before service account tokens
- * @param remote tried last, so that tokens that this server recognizes are never sent elsewhere
+ * @param remote tried last, so that locally known tokens are never sent to a webhook
  */
 public record AuthenticatorConfig(
         List<TokenAuthenticator> local,

@@ -10,8 +10,8 @@ import org.springframework.security.core.Authentication;
 import java.util.List;
 
 /**
- * Authenticates one kind of bearer token. The authenticator has no Spring types, because the engine
- * also calls it for TokenReviews.
+ * Adapts a token authenticator to Spring Security. The authenticator itself uses no Spring types,
+ * because the engine also calls it for TokenReviews.
  */
 record BearerTokenAuthenticationProvider(TokenAuthenticator authenticator)
         implements AuthenticationProvider {

@@ -33,7 +33,10 @@ final class CachingTokenAuthenticator implements TokenAuthenticator {
         this.clock = clock;
     }
 
-    /** Caches only tokens for this API server, in which case {@code audiences} is empty. */
+    /**
+     * Authenticates a token. The cache is used only if {@code audiences} is empty, which means that
+     * the token is for this API server.
+     */
     @Override
     public @Nullable Identity authenticate(String token, List<String> audiences) {
         if (!audiences.isEmpty()) {

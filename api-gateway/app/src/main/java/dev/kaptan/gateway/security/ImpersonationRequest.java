@@ -33,7 +33,7 @@ record ImpersonationRequest(User user, List<RequestInfo> requiredPermissions) {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     /**
-     * Returns null if there is no impersonation.
+     * Parses the impersonation headers, or returns null if there are none.
      *
      * @throws ApiException if groups or other attributes are given without a user
      */
@@ -82,7 +82,7 @@ record ImpersonationRequest(User user, List<RequestInfo> requiredPermissions) {
         return extra;
     }
 
-    /** Keys are percent-encoded, because they may contain characters that header names cannot. */
+    /** Decodes the percent-encoded key of an {@code Impersonate-Extra-} header. */
     private static String unescaped(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -35,6 +35,8 @@ public final class SecurityChainFactory {
     private SecurityChainFactory() {}
 
     /**
+     * Builds the filter chain.
+     *
      * @param audit null if auditing is disabled
      * @param flowControl the filters between impersonation and authorization
      */

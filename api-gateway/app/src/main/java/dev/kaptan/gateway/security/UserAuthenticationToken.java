@@ -34,7 +34,10 @@ public final class UserAuthenticationToken extends AbstractAuthenticationToken {
         return from(SecurityContextHolder.getContext().getAuthentication()).user;
     }
 
-    /** Returns null unless the current user authenticated with their own client certificate. */
+    /**
+     * Returns when the current user's client certificate expires. Returns null if the user is
+     * impersonated or did not authenticate with a certificate.
+     */
     public static @Nullable Instant currentCertificateExpiry() {
         return from(SecurityContextHolder.getContext().getAuthentication()).certificateExpiry;
     }

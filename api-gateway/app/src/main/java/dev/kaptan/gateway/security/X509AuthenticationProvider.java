@@ -60,9 +60,7 @@ final class X509AuthenticationProvider implements AuthenticationProvider {
     /** The result of verifying a chain, and when it expires. */
     private record CachedVerification(@Nullable Authentication result, Instant until) {}
 
-    /**
-     * @param authorities the client CAs; a different list instance signals a change
-     */
+    /** Creates a provider. {@code authorities} must return a new list when the CAs change. */
     X509AuthenticationProvider(Supplier<List<X509Certificate>> authorities, Clock clock) {
         this.clock = clock;
         this.trust = new DerivedValue<>(authorities, TrustState::in);
@@ -80,7 +78,7 @@ final class X509AuthenticationProvider implements AuthenticationProvider {
         return credentials == PreAuthenticatedAuthenticationToken.class;
     }
 
-    /** Returns null for a valid certificate that names no user. */
+    /** Verifies a certificate chain. Returns null if it is valid but names no user. */
     @Override
     public @Nullable Authentication authenticate(Authentication credentials) {
         try {

@@ -14,7 +14,7 @@ import java.time.Duration;
  * Lets clients fail over to another server before this one closes their connections. It follows the
  * steps of upstream's {@code GenericAPIServer}: fail {@code /readyz}, stop accepting connections,
  * ask clients to disconnect (HTTP/2 GOAWAY or HTTP/1.1 {@code Connection: close}), end watches, and
- * finish in-flight requests. It does not wait for node streams.
+ * finish in-flight requests. It does not wait for streams to kubelets, such as exec.
  */
 public final class GracefulShutdown implements SmartLifecycle {
 
@@ -46,6 +46,8 @@ public final class GracefulShutdown implements SmartLifecycle {
     private volatile boolean running;
 
     /**
+     * Creates the shutdown sequence.
+     *
      * @param delay how long to keep serving after {@code /readyz} fails
      * @param timeout how long in-flight requests may run after the delay
      */
@@ -75,8 +77,8 @@ public final class GracefulShutdown implements SmartLifecycle {
     }
 
     /**
-     * Blocks until the server may close. An interrupt only ends the wait and is not propagated,
-     * because an interrupted Jetty, which stops next, would leave its connections open.
+     * Blocks until the server may close. An interrupt ends the wait but is not propagated: Jetty
+     * stops next on this thread, and would leave its connections open if interrupted.
      */
     @Override
     public void stop() {
@@ -95,8 +97,8 @@ public final class GracefulShutdown implements SmartLifecycle {
     }
 
     /**
-     * Ends watches last, so that a client that restarts its watch already knows to use another
-     * server.
+     * Asks clients to disconnect, then ends watches. In this order, a client that restarts its
+     * watch already knows to use another server.
      */
     private void drainConnections(CleanShutdownConnector clients) {
         clients.close();

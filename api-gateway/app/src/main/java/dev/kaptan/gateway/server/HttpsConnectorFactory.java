@@ -23,13 +23,10 @@ import javax.net.ssl.SSLContext;
  */
 final class HttpsConnectorFactory {
 
-    /** High, because a client multiplexes all its informers over one connection. */
+    /** The HTTP/2 stream limit. It is high, because all informers share one connection. */
     private static final int STREAMS_PER_CONNECTION = 1000;
 
-    /**
-     * A client that sends more resets and pings per second is treated as an attacker
-     * (CVE-2023-44487).
-     */
+    /** The limit on HTTP/2 resets and pings, against rapid reset attacks (CVE-2023-44487). */
     private static final int CONTROL_FRAMES_PER_SECOND = 1000;
 
     private static final int HEADER_BYTES = 32 * 1024;
@@ -60,8 +57,8 @@ final class HttpsConnectorFactory {
         var http2 = new HTTP2ServerConnectionFactory(http);
         http2.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
         http2.setRateControlFactory(new WindowRateControl.Factory(CONTROL_FRAMES_PER_SECOND));
-        // Disables WebSocket over HTTP/2 (RFC 8441), because node streams take over the whole
-        // connection.
+        // Disables WebSocket over HTTP/2 (RFC 8441), because streams to kubelets take over the
+        // whole connection.
         http2.setConnectProtocolEnabled(false);
         return http2;
     }

@@ -18,6 +18,8 @@ public final class InFlightRequestTracker {
     private volatile boolean closeAfterResponse;
 
     /**
+     * Starts tracking a request.
+     *
      * @param isAwaited whether a stopping server waits for the response
      */
     public void begin(HttpServletRequest request, boolean isAwaited) {

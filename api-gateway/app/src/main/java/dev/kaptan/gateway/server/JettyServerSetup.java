@@ -23,6 +23,8 @@ public final class JettyServerSetup {
     private JettyServerSetup() {}
 
     /**
+     * Creates the web server factory.
+     *
      * @param bridgeAddress a second address to listen on once the host has it, or null
      * @param shutdown drains clients before the server stops
      */

@@ -15,6 +15,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     /**
+     * One version of the server's certificate and key.
+     *
      * @param alias a unique alias, so that a handshake gets the key that matches the certificate it
      *     chose
      * @param previous the previous identity, which handshakes in progress may still use

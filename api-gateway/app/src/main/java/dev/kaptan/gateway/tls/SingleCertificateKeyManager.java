@@ -15,8 +15,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * A key manager with a single certificate. A key store would spend 20,000 hashing rounds at startup
- * to protect a key that is in memory anyway.
+ * A key manager with a single certificate. It avoids a {@code KeyStore}, which would spend 20,000
+ * hashing rounds at startup to protect a key that is in memory anyway.
  */
 public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
 
@@ -41,9 +41,10 @@ public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     }
 
     /**
-     * Like {@link #load}, for files that may be replaced one after the other.
+     * Like {@link #load}, but verifies that the key matches the certificate, because a rotation may
+     * have replaced only one of the files so far.
      *
-     * @throws IllegalArgumentException if the key does not match the certificate
+     * @throws IllegalArgumentException if they do not match
      */
     public static SingleCertificateKeyManager loadPair(Path certificate, Path key) {
         SingleCertificateKeyManager identity = load(certificate, key);

@@ -56,11 +56,7 @@ public final class TlsContexts {
         return trusting(null, authorities, server);
     }
 
-    /**
-     * Like {@link #trusting(String, UnaryOperator)}.
-     *
-     * @param identity the client certificate, or null
-     */
+    /** Like {@link #trusting(String, UnaryOperator)}, with an optional client certificate. */
     public static SSLContext trusting(
             @Nullable SingleCertificateKeyManager identity,
             String authorities,
@@ -81,11 +77,7 @@ public final class TlsContexts {
         return insecure(null);
     }
 
-    /**
-     * Like {@link #insecure()}.
-     *
-     * @param identity the client certificate, or null
-     */
+    /** Like {@link #insecure()}, with an optional client certificate. */
     public static SSLContext insecure(@Nullable SingleCertificateKeyManager identity) {
         return context(identity, new InsecureTrustManager());
     }
@@ -106,9 +98,7 @@ public final class TlsContexts {
         }
     }
 
-    /**
-     * @param store null for the JVM's trust store
-     */
+    /** Returns a PKIX trust manager for the store, or for the JVM's CAs if it is null. */
     private static X509ExtendedTrustManager trustManager(@Nullable KeyStore store) {
         try {
             var factory = TrustManagerFactory.getInstance("PKIX");

@@ -12,22 +12,21 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Always samples a trace that is started with a given ID, because other components add spans to
- * that ID without knowing the sampling decision. Delegates all other decisions.
+ * A sampler that always samples traces started with a fixed ID, such as a Pod's UID. Other
+ * components add spans to those traces without knowing the sampling decision. All other decisions
+ * are left to the delegate.
  */
 record FixedTraceIdSampler(Sampler delegate) implements Sampler {
 
     private static final ScopedValue<String> ID = ScopedValue.newInstance();
 
     /**
-     * The root span's ID is the first half of the trace ID. Client-side tracing derives the same
-     * ID.
+     * The length of the trace ID prefix that serves as the root span's ID. Client-side tracing
+     * derives the same span ID.
      */
     private static final int SPAN_ID_LENGTH = 16;
 
-    /**
-     * @param id 32 hexadecimal digits
-     */
+    /** Runs {@code span} to start a trace with the given ID of 32 hexadecimal digits. */
     static <T> T begin(String id, Supplier<T> span) {
         return ScopedValue.where(ID, id).call(span::get);
     }

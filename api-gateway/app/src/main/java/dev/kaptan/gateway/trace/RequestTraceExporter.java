@@ -18,9 +18,7 @@ public final class RequestTraceExporter implements AutoCloseable {
 
     private final OpenTelemetrySdk sdk;
 
-    /**
-     * @param endpoint an OTLP/HTTP endpoint
-     */
+    /** Creates an exporter for an OTLP/HTTP endpoint. */
     public RequestTraceExporter(String endpoint) {
         this.sdk =
                 new OtlpTraceEndpoint(endpoint)

@@ -47,9 +47,6 @@ final class RequestTracingFilter implements Filter {
     private final Supplier<User> users;
     private final InstantSource clock;
 
-    /**
-     * @param users returns the user of the current thread's request
-     */
     RequestTracingFilter(Tracer tracer, Supplier<User> users, InstantSource clock) {
         this.tracer = tracer;
         this.users = users;
@@ -105,7 +102,7 @@ final class RequestTracingFilter implements Filter {
         }
     }
 
-    /** Derives the status code from an exception, which outer filters convert to a response. */
+    /** Returns the HTTP status. After an exception, it is the one that outer filters will send. */
     private static int code(@Nullable Throwable thrown, HttpServletResponse response) {
         return switch (thrown) {
             case null -> response.getStatus();
@@ -189,7 +186,7 @@ final class RequestTracingFilter implements Filter {
         };
     }
 
-    /** Omits object names, so that requests of the same type share a span name. */
+    /** Returns a request's span name. It omits object names, so similar requests share it. */
     static String name(String method, RequestInfo info) {
         if (!info.resourceRequest()) {
             return method;

@@ -65,7 +65,7 @@ public final class StoreCallRecorder {
         return List.copyOf(calls);
     }
 
-    /** Returns the last stored Pod, or null. */
+    /** Returns the JSON of the last Pod that the request stored, or null. */
     synchronized byte @Nullable [] pod() {
         return pod;
     }

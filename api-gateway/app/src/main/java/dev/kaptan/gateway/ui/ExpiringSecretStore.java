@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  */
 final class ExpiringSecretStore {
 
-    /** Stops users from filling the heap. */
+    /** The maximum number of valid secrets, so that users cannot fill the heap. */
     private static final int MAX_ENTRIES = 1000;
 
     private static final int RANDOM_BYTES = 32;
@@ -32,10 +32,7 @@ final class ExpiringSecretStore {
 
     private record IssuedSecret(SessionUser sessionUser, long untilMillis) {}
 
-    /**
-     * @param prefix the prefix of every secret
-     * @param random must be unpredictable
-     */
+    /** Creates an empty store. {@code random} must be cryptographically secure. */
     ExpiringSecretStore(String prefix, Duration ttl, InstantSource clock, RandomGenerator random) {
         this.prefix = prefix;
         this.ttl = ttl;

@@ -11,10 +11,10 @@ import org.springframework.web.HttpRequestHandler;
 import java.io.IOException;
 
 /**
- * Handles POST at {@value #PATH} by issuing a web UI login code for the caller. The caller needs
- * {@code post} permission on that path and a client certificate, whose expiry also ends the
- * session. Other callers are rejected, because their session could outlive their token or their
- * permission to impersonate.
+ * Issues a web UI login code for the caller of POST {@value #PATH}. The caller needs {@code post}
+ * permission on that path and a client certificate. The session ends when that certificate expires.
+ * Callers with a token or an impersonated identity are rejected, because their session could
+ * outlive the token or the permission to impersonate.
  */
 public final class LoginCodeHandler implements HttpRequestHandler {
 

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * Builds the web UI's <a href="https://www.w3.org/TR/CSP3/">Content Security Policy</a>, which
  * allows scripts, styles and requests only from this server. The only inline script is the import
- * map, which browsers require to be inline, and the policy allows it by hash. Text can never become
- * markup ({@code require-trusted-types-for}): the only Trusted Types policy, in {@code
- * terminal.js}, accepts one constant string.
+ * map, which browsers require to be inline, and the policy allows it by hash. It also requires
+ * Trusted Types, so that strings cannot be injected as HTML. The only Trusted Types policy, in
+ * {@code terminal.js}, accepts one constant string.
  */
 final class WebUiContentSecurityPolicy {
 
@@ -23,9 +23,7 @@ final class WebUiContentSecurityPolicy {
 
     private WebUiContentSecurityPolicy() {}
 
-    /**
-     * @param page the class path resource of the HTML page
-     */
+    /** Returns the policy for the HTML page at the given class path resource. */
     static String of(String page) {
         var imports = IMPORT_MAP.matcher(read(page));
         if (!imports.find()) {

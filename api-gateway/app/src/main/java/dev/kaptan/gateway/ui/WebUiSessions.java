@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Web UI login for users who have a client certificate but no token: a single-use code is exchanged
- * for a bearer token. Codes may appear in links, because they are worthless after use. Neither
- * survives a restart of this process.
+ * for a bearer token. Codes may appear in links, because they are worthless after use. Codes and
+ * tokens do not survive a restart of this process.
  */
 public final class WebUiSessions {
 
@@ -23,9 +23,7 @@ public final class WebUiSessions {
     private final ExpiringSecretStore codes;
     private final ExpiringSecretStore sessions;
 
-    /**
-     * @param random must be unpredictable
-     */
+    /** Creates the session store. {@code random} must be cryptographically secure. */
     public WebUiSessions(InstantSource clock, RandomGenerator random) {
         codes = new ExpiringSecretStore("", CODE_TTL, clock, random);
         sessions = new ExpiringSecretStore("kaptan-ui-", SESSION_TTL, clock, random);
@@ -53,9 +51,7 @@ public final class WebUiSessions {
         sessions.redeem(token);
     }
 
-    /**
-     * Revokes all codes and sessions, for when the users' certificates may no longer be trusted.
-     */
+    /** Revokes all codes and sessions. Call this when the trusted client CAs change. */
     public void revokeAll() {
         codes.clear();
         sessions.clear();

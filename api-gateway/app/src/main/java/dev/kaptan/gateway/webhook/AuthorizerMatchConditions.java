@@ -59,7 +59,9 @@ final class AuthorizerMatchConditions {
     }
 
     /**
-     * @param field the configuration field of the expressions
+     * Compiles the conditions.
+     *
+     * @param field the field path to use in error messages
      * @throws IllegalArgumentException naming the invalid condition
      */
     static AuthorizerMatchConditions compile(List<String> expressions, String field) {
@@ -90,9 +92,10 @@ final class AuthorizerMatchConditions {
     }
 
     /**
-     * Returns whether all conditions are true. A false one takes precedence over evaluation errors.
+     * Returns whether all conditions are true. A false condition takes precedence over evaluation
+     * errors.
      *
-     * @throws CelException if some fail to evaluate and the others are true
+     * @throws CelException if some conditions fail to evaluate and the others are true
      */
     boolean matches(ObjectNode spec) {
         if (programs.isEmpty()) {

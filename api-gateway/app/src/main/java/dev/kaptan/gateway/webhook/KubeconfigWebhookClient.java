@@ -53,6 +53,8 @@ public final class KubeconfigWebhookClient {
     }
 
     /**
+     * Creates a client from a kubeconfig file.
+     *
      * @throws IllegalArgumentException naming the file and field, if the kubeconfig is invalid
      */
     public static KubeconfigWebhookClient read(Path kubeconfig) {
@@ -64,7 +66,7 @@ public final class KubeconfigWebhookClient {
     }
 
     /**
-     * Returns the response, whatever its status.
+     * Posts JSON and returns the response, whatever its status.
      *
      * @throws IOException if there is no response in time or it exceeds 1 MiB
      */

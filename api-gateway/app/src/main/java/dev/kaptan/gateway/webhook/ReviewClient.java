@@ -10,6 +10,8 @@ import java.time.Duration;
 interface ReviewClient {
 
     /**
+     * Sends the review and returns the response.
+     *
      * @param timeout the total timeout, including retries
      * @throws IOException if there is no response in time
      */

@@ -28,7 +28,7 @@ public final class WebhookAuthorizer implements Authorizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookAuthorizer.class);
 
-    /** Upstream's limit. Responses for longer keys are not cached, to bound memory. */
+    /** The longest request key whose response is cached, as in upstream. Bounds memory. */
     private static final int MAX_CACHE_KEY_LENGTH = 10_000;
 
     /**
@@ -69,7 +69,9 @@ public final class WebhookAuthorizer implements Authorizer {
     }
 
     /**
-     * @throws IllegalArgumentException naming the invalid condition
+     * Creates an authorizer that calls the given webhook.
+     *
+     * @throws IllegalArgumentException if a match condition is invalid
      */
     public static WebhookAuthorizer of(WebhookSettings settings, KubeconfigWebhookClient server) {
         return new WebhookAuthorizer(settings, new WebhookReviewClient(server), System::nanoTime);

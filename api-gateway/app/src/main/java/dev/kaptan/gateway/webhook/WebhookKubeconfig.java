@@ -43,9 +43,7 @@ record WebhookKubeconfig(
         files = List.copyOf(files);
     }
 
-    /**
-     * @throws IllegalArgumentException naming the file and the field
-     */
+    /** Reads a kubeconfig. Throws an IllegalArgumentException that names any invalid field. */
     static WebhookKubeconfig read(Path file) {
         return StrictConfigReader.read(file, json -> parse(json, file));
     }
@@ -146,8 +144,8 @@ record WebhookKubeconfig(
     /**
      * Returns the PEM text from {@code field-data} or from the file that {@code field} names.
      *
-     * @param files receives that file; its first element is the kubeconfig, against which paths are
-     *     resolved
+     * @param files the files read so far, to which the PEM file is added; relative paths are
+     *     resolved against the first, the kubeconfig
      */
     private static String pem(ObjectNode json, String field, List<Path> files) {
         String data = Json.text(json, field + "-data");

@@ -13,9 +13,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Posts reviews to the webhook of a kubeconfig file. Like upstream, it retries with backoff until
- * the timeout. Only a bounded number of calls can wait on a hanging webhook, and the others fail
- * when they time out.
+ * Posts reviews to the webhook that a kubeconfig file describes. Like upstream, it retries with
+ * backoff until the timeout. The number of concurrent calls is limited, so with a hanging webhook,
+ * further calls wait until they time out.
  */
 final class WebhookReviewClient implements ReviewClient {
 

@@ -30,7 +30,7 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookTokenAuthenticator.class);
 
-    /** Upstream's timeout. */
+    /** The timeout for a TokenReview, as in upstream. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ReviewClient reviewer;
@@ -39,11 +39,6 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
     private final Duration cacheTtl;
     private final WebhookResponseCache<Optional<Identity>> cache;
 
-    /**
-     * @param version the review version: {@code v1} or {@code v1beta1}
-     * @param audience this server's audience
-     * @param cacheTtl how long a response is cached
-     */
     WebhookTokenAuthenticator(
             ReviewClient reviewer,
             String version,
@@ -58,6 +53,8 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
     }
 
     /**
+     * Creates an authenticator that calls the given webhook.
+     *
      * @param version the review version: {@code v1} or {@code v1beta1}
      * @param audience this server's audience
      * @param cacheTtl how long a response is cached
@@ -95,8 +92,8 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
     }
 
     /**
-     * Returns null for unknown tokens and those for other audiences. A response without audiences
-     * is accepted.
+     * Returns the identity in a TokenReview status, or null if the token is unknown or is meant for
+     * another audience. A status without audiences is accepted.
      */
     private @Nullable Identity identity(JsonNode status) {
         String name = Json.text(status, "user", "username");

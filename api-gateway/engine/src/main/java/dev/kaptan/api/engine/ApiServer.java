@@ -33,15 +33,15 @@ public interface ApiServer extends AutoCloseable {
      */
     ApiResponse serve(ApiRequest request);
 
-    /** Returns the authorizer, which decides from memory unless a webhook is configured. */
+    /** Returns the authorizer. It makes no remote calls unless a webhook is configured. */
     Authorizer authorizer();
 
     /** Returns the in-memory API Priority and Fairness rules, which the caller enforces. */
     FlowControlRules flowRules();
 
     /**
-     * Returns the authenticator for tokens backed by cluster objects: ServiceAccount tokens,
-     * including their bound objects, and bootstrap tokens.
+     * Returns the authenticator for ServiceAccount tokens and bootstrap tokens. It also checks the
+     * objects that a ServiceAccount token is bound to.
      */
     TokenAuthenticator tokens();
 

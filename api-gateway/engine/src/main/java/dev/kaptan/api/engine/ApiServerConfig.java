@@ -24,8 +24,8 @@ import java.util.random.RandomGenerator;
  * @param serviceCidr the Service IP range, for example {@code 10.96.0.0/16}
  * @param advertiseAddress the address at which Pods reach this server; the endpoint of the {@code
  *     kubernetes} Service
- * @param hostLocal whether only this host and its Pods reach {@code advertiseAddress}, so that the
- *     server has no peers and keeps no lease; always the case for a loopback address
+ * @param hostLocal whether only this host and its Pods can reach {@code advertiseAddress}. If so,
+ *     the server has no peers and keeps no endpoint lease. A loopback address implies this
  * @param tokenAuthenticators authenticators for tokens without audiences, which TokenReview tries
  *     after the ServiceAccount authenticator
  * @param authorizers the authorizer chain
@@ -64,7 +64,7 @@ public record ApiServerConfig(
 
     /** The NodePort range, inclusive at both ends. */
     public record PortRange(int first, int last) {
-        /** Upstream's default. */
+        /** Upstream's default NodePort range. */
         public static final PortRange NODE_PORTS = new PortRange(30000, 32767);
 
         public PortRange {

@@ -110,7 +110,7 @@ final class ApiServerEngine implements ApiServer {
 
     private final ResourceRegistry registry;
 
-    /** The built-in resources, which never change and which the fields below depend on. */
+    /** The built-in resources, which never change. The fields below are built from them. */
     private final ServedResources resources;
 
     private final HealthCheckRunner health;
@@ -357,8 +357,8 @@ final class ApiServerEngine implements ApiServer {
     }
 
     /**
-     * Waits until this server serves the requested CRD, or all CRDs for discovery, because the
-     * client may have seen it Established on another server.
+     * Waits until this server serves the requested CRD, or all CRDs for a discovery request. The
+     * client may already have seen the CRD as Established on another server.
      */
     private void awaitCrds(RequestInfo info) {
         if (info.resourceRequest()) {

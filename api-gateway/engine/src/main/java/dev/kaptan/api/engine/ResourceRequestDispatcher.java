@@ -81,7 +81,7 @@ record ResourceRequestDispatcher(
         };
     }
 
-    /** Retries once if the CRD changed during the read, so that the request does not fail. */
+    /** Serves a get, list or watch. Retries once if it failed because the CRD changed. */
     private ApiResponse read(ServedResource resource, ApiRequest request) {
         try {
             return readOnce(resource, request);

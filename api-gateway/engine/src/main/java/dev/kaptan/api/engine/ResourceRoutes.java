@@ -13,8 +13,8 @@ import java.util.Set;
  * The paths of each kind and the methods that each path supports, as upstream's API installer
  * registers them.
  *
- * <p>Authorization uses the namespace in the request path. A cluster-scoped resource therefore has
- * no namespaced path, through which a namespace administrator could otherwise access it.
+ * <p>Authorization uses the namespace in the request path. A cluster-scoped resource must therefore
+ * have no namespaced path, or a namespace administrator could access it.
  */
 final class ResourceRoutes {
 

@@ -29,7 +29,7 @@ final class PodSimulator {
     private PodSimulator() {}
 
     /**
-     * Returns the next step.
+     * Returns the next action for a Pod.
      *
      * @param address supplies the Pod's IP when it starts
      * @throws IllegalArgumentException if the Pod requests an unknown outcome

@@ -44,10 +44,7 @@ final class SimulatedNodeObjectFactory {
                 .build();
     }
 
-    /**
-     * Sets the Ready condition. A lost node gets the value that the node lifecycle controller would
-     * write.
-     */
+    /** Returns the Node with Ready set to True if it is alive, or else to Unknown. */
     static Node withReadiness(Node node, boolean alive, Instant now) {
         return new NodeBuilder(node)
                 .editStatus()

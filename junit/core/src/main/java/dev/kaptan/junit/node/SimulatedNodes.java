@@ -36,7 +36,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private final Controller<ObjectKey> controller;
 
     /**
-     * Registers handlers with the informers, which the caller starts.
+     * Creates the nodes and registers event handlers. The caller must start the informers.
      *
      * @param names the node names
      */
@@ -109,7 +109,7 @@ public final class SimulatedNodes implements AutoCloseable {
     }
 
     /**
-     * Disconnects a node, so that it stops reporting status and terminating Pods.
+     * Disconnects a node, so that it neither reports status nor terminates Pods.
      *
      * @throws IllegalArgumentException if there is no such node
      */

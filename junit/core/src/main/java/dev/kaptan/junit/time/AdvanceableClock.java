@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * #advance} immediately fires those that become due.
  */
 public final class AdvanceableClock extends Clock implements DelayScheduler, AutoCloseable {
-    /** The cap on timer delays: effectively never, but without overflowing a date. */
+    /** The maximum timer delay. It means "never" but cannot overflow an Instant. */
     private static final Duration MAX_DELAY = Duration.ofDays(365_000);
 
     private record Timer(Instant due, long order, Runnable task) {}

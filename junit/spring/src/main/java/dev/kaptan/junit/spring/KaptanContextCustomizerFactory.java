@@ -16,8 +16,8 @@ import org.springframework.test.context.MergedContextConfiguration;
 import java.util.List;
 
 /**
- * Registers the test cluster's {@code KubernetesClient} as the primary bean of a Spring test's
- * context, so that it takes precedence over any client that the application defines.
+ * Registers the test cluster's {@code KubernetesClient} as a primary bean in a Spring test's
+ * context. It takes precedence over any client that the application defines.
  */
 final class KaptanContextCustomizerFactory implements ContextCustomizerFactory {
 
@@ -29,7 +29,7 @@ final class KaptanContextCustomizerFactory implements ContextCustomizerFactory {
     }
 
     /**
-     * Equal for test classes that share a cluster, so that they also share the application context.
+     * Compares by cluster, so that test classes that share a cluster share an application context.
      */
     private record KaptanContextCustomizer(Kaptan cluster) implements ContextCustomizer {
 

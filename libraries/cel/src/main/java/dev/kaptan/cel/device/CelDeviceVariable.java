@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@code device} variable of CEL selectors. Attributes and capacities are grouped by the domain
- * of their names, which defaults to the driver's.
+ * The {@code device} variable of CEL device selectors. Attributes and capacities are grouped by the
+ * domain prefix of their names. A name without a prefix belongs to the driver's domain.
  */
 public final class CelDeviceVariable implements ObjectValue {
 
@@ -63,7 +63,7 @@ public final class CelDeviceVariable implements ObjectValue {
     }
 
     /**
-     * Adds an attribute during construction.
+     * Adds an attribute. Call this only before the device is used in an evaluation.
      *
      * @param value a Long, a Boolean, a String or a list of them
      */
@@ -86,7 +86,7 @@ public final class CelDeviceVariable implements ObjectValue {
         }
     }
 
-    /** Adds a capacity during construction. */
+    /** Adds a capacity. Call this only before the device is used in an evaluation. */
     public CelDeviceVariable capacity(String name, Quantity amount) {
         put(capacity, name, amount);
         return this;
@@ -120,8 +120,8 @@ public final class CelDeviceVariable implements ObjectValue {
     }
 
     /**
-     * Entries by domain. An unknown domain yields an empty map, so expressions need no presence
-     * check.
+     * A device's attributes or capacities, by domain. An unknown domain yields an empty map instead
+     * of an error.
      */
     private static final class DomainMap implements MapValue {
         private static final LiteralMap EMPTY = new LiteralMap();

@@ -25,9 +25,7 @@ public final class DeviceSelector {
         this.program = program;
     }
 
-    /**
-     * Thrown when an expression does not compile or fails for a device. The message is upstream's.
-     */
+    /** Thrown, with upstream's message, when a selector cannot be compiled or evaluated. */
     public static final class DeviceSelectorException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

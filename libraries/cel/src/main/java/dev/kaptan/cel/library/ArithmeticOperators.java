@@ -17,7 +17,7 @@ final class ArithmeticOperators {
     private static final OffsetDateTime MAX_TIMESTAMP =
             OffsetDateTime.parse("9999-12-31T23:59:59.999999999Z");
 
-    /** The limit of Go's 64-bit nanosecond durations. */
+    /** The maximum duration, which Go stores as a 64-bit number of nanoseconds. */
     private static final Duration MAX_DURATION = Duration.ofNanos(Long.MAX_VALUE);
 
     private ArithmeticOperators() {}

@@ -22,7 +22,7 @@ public record AuthorizationCheck(
 
     /** The attributes that an expression can set on a check. */
     public enum Attribute {
-        /** The user to check instead of the requesting user. */
+        /** The service account to check instead of the requesting user. */
         SERVICE_ACCOUNT(AUTHORIZER),
         /** The path of a non-resource request. */
         PATH(AuthorizationCheck.PATH),
@@ -72,7 +72,7 @@ public record AuthorizationCheck(
         return parts.getOrDefault(attribute, "");
     }
 
-    /** Returns the next builder step, with one more attribute set. */
+    /** Returns a copy with the attribute set and the CEL type of the next builder step. */
     public AuthorizationCheck with(Attribute attribute, String value) {
         var all = new EnumMap<Attribute, String>(Attribute.class);
         all.putAll(parts);

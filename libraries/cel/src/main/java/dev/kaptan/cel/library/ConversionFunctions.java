@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 
 /** The CEL type conversion functions. */
 final class ConversionFunctions {
-    /** The maximum input length for {@code duration()}, which is charged a constant cost. */
+    /**
+     * The maximum input length for {@code duration()}. It is needed because the call's CEL cost is
+     * constant.
+     */
     private static final int MAX_DURATION_LENGTH = 100;
 
     private static final double TWO_TO_64 = 0x1p64;

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The registry of CEL functions by name, with the signatures of the non-standard ones. */
+/**
+ * The registry of CEL function implementations. It also holds the signatures of the functions that
+ * are not part of standard CEL.
+ */
 public final class FunctionLibrary {
 
     /**
@@ -53,7 +56,7 @@ public final class FunctionLibrary {
         add("jsonpatch.escapeKey", (in, budget) -> escapeKey(StringFunctions.text(in[0])));
     }
 
-    /** Returns the functions of Kubernetes 1.36. */
+    /** Returns the library of CEL functions that Kubernetes 1.36 provides. */
     public static FunctionLibrary kubernetes() {
         return LibraryHolder.KUBERNETES;
     }
@@ -63,7 +66,7 @@ public final class FunctionLibrary {
         return List.copyOf(declarations);
     }
 
-    /** Returns the signatures of the functions available only to mutation expressions. */
+    /** Returns the signatures of the functions that only MutatingAdmissionPolicies can use. */
     public static List<Declaration> patchDeclarations() {
         return List.of(new Declaration("jsonpatch.escapeKey", "(string) string"));
     }
@@ -91,12 +94,14 @@ public final class FunctionLibrary {
                         .call(arguments, budget);
     }
 
-    /** Adds a function for any type of first argument. */
+    /** Registers a function that is called regardless of the type of its first argument. */
     void add(String name, LibraryFunction function, String... signatures) {
         addForReceiver(null, name, function, signatures);
     }
 
-    /** Adds an overload for one type of first argument. */
+    /**
+     * Registers an overload that is called if the first argument is of the {@code receiver} class.
+     */
     void addForReceiver(
             @Nullable Class<?> receiver,
             String name,

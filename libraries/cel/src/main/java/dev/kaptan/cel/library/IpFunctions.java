@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The CEL functions for IP addresses and CIDRs. IPv4-mapped IPv6 addresses and zones are rejected.
+ * The CEL functions for IP addresses and CIDRs. They reject IPv4-mapped IPv6 addresses and IPv6
+ * zone IDs.
  */
 final class IpFunctions {
 
@@ -114,7 +115,7 @@ final class IpFunctions {
             rejectMapped(ipPrefix.address(), text, prefix);
             return ipPrefix;
         } catch (IllegalArgumentException e) {
-            // Repeat the prefix, as upstream's message does.
+            // The doubled prefix is intentional: upstream's message has it twice.
             throw new CelException(prefix + prefix + e.getMessage());
         }
     }

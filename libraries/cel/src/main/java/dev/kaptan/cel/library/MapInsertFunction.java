@@ -8,7 +8,8 @@ import dev.kaptan.cel.value.ValueFormatter;
 import java.util.Objects;
 
 /**
- * The internal function that comprehensions use to build maps. Expressions cannot call it directly.
+ * The internal CEL function that macros such as {@code transformMap} use to build maps. Expressions
+ * cannot call it directly.
  */
 final class MapInsertFunction {
 
@@ -23,8 +24,8 @@ final class MapInsertFunction {
     }
 
     /**
-     * Inserts an entry, or all entries of a map, in place. Only the enclosing comprehension can see
-     * the map.
+     * Inserts an entry, or all entries of another map. Modifying the map in place is safe, because
+     * only the enclosing comprehension can see it.
      */
     private static LiteralMap insert(Object[] in) {
         var map = (LiteralMap) in[0];

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The CEL named formats, as in {@code format.dns1123Label().validate(self)}, which returns none or
- * a list of errors.
+ * The CEL {@code format} library, as in {@code format.dns1123Label().validate(self)}. Validation
+ * returns an optional list of errors.
  */
 final class NamedFormatFunctions {
 

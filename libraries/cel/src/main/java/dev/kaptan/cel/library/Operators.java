@@ -102,7 +102,10 @@ final class Operators {
         throw CelException.noSuchOverload();
     }
 
-    /** Concatenates two lists. Lists of type set and map are merged. */
+    /**
+     * Concatenates two lists, or merges them if the first has the list type {@code set} or {@code
+     * map}.
+     */
     static List<Object> join(List<?> one, List<?> other, CostBudget budget) {
         return one instanceof SetOrMapList merging
                 ? merging.merge(other, budget)

@@ -14,7 +14,9 @@ import java.util.function.IntUnaryOperator;
  */
 final class StringFunctions {
 
-    /** The longest string that a function may build, which is more than any request can hold. */
+    /**
+     * The maximum length of a string that a function may build. It exceeds the request size limit.
+     */
     private static final long MAX_RESULT_LENGTH = 10_000_000;
 
     private StringFunctions() {}
@@ -126,7 +128,7 @@ final class StringFunctions {
         return joined.toString();
     }
 
-    /** Exhausts the budget rather than building a string that could fill the heap. */
+    /** Fails with a cost error if a string of this length is too long to build. */
     private static void checkLength(long length, CostBudget budget) {
         if (length > MAX_RESULT_LENGTH) {
             budget.chargeWork(Long.MAX_VALUE / 2);

@@ -18,9 +18,10 @@ import java.util.List;
 final class CallCostEstimator {
 
     /**
-     * A call's target or argument.
+     * The target or an argument of a call.
      *
-     * @param path its path from a variable, or empty if it is computed
+     * @param path its field path from a variable, such as {@code self.spec}; empty for a computed
+     *     value
      */
     record Operand(
             List<String> path,
@@ -61,7 +62,7 @@ final class CallCostEstimator {
         this.argumentCosts = argumentCosts;
     }
 
-    /** Returns the cost including the arguments but not the target. */
+    /** Returns the cost of the call, including evaluating its arguments but not its target. */
     CostRange cost() {
         return switch (function) {
             case "_&&_", "_||_" ->
@@ -142,7 +143,9 @@ final class CallCostEstimator {
         };
     }
 
-    /** Returns the cost of parsing an address that is given as a string. */
+    /**
+     * Returns the cost of parsing the first argument as an IP or CIDR; zero if it is not a string.
+     */
     private CostRange parsing() {
         return arguments.getFirst().type().kind() == CelKind.STRING
                 ? size(0).times(CHARACTER)

@@ -43,7 +43,7 @@ public final class CelProgram {
         return used.contains(variable);
     }
 
-    /** Returns the estimated maximum cost for the declared size bounds, as an unsigned number. */
+    /** Returns the estimated worst-case cost, as an unsigned number. */
     public long maxCost() {
         return cost.max();
     }

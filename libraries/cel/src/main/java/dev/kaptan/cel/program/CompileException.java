@@ -1,8 +1,8 @@
 package dev.kaptan.cel.program;
 
 /**
- * Thrown when an expression does not compile. As upstream, the message names the failed step and
- * shows each error location.
+ * Thrown when an expression does not compile. As upstream, the message names the failed compilation
+ * phase and the location of each error.
  */
 public final class CompileException extends Exception {
 

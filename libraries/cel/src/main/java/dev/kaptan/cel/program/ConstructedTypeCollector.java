@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Derives the object types that an expression constructs: {@code JSONPatch}, and types such as
- * {@code Object.spec}, which have any fields that the expression sets. The target's schema is not
- * consulted.
+ * Derives the object types that a mutation expression constructs, such as {@code JSONPatch} and
+ * {@code Object.spec}. An {@code Object} type gets whichever fields the expression sets, regardless
+ * of the resource's schema.
  */
 final class ConstructedTypeCollector extends CelExprVisitor {
 

@@ -24,13 +24,13 @@ final class ConstructionEvalNodes {
     private ConstructionEvalNodes() {}
 
     /**
-     * A list element or an entry's value.
+     * An element of a list literal, or a value in a map or object literal.
      *
-     * @param optional whether it is omitted when empty, as in {@code [?a]}
+     * @param optional whether an empty optional is omitted, as in {@code [?a]}
      */
     record ElementInitializer(EvalNode node, boolean optional) {
 
-        /** Returns null if the element is omitted. */
+        /** Evaluates the element. Returns null for an empty optional that must be omitted. */
         @Nullable Object evaluate(EvalNode.Frame frame) {
             Object value = node.evaluate(frame);
             if (!optional) {
@@ -93,10 +93,9 @@ final class ConstructionEvalNodes {
     }
 
     /**
-     * Iterates over a list or map with an accumulator.
+     * A loop over a list or map with an accumulator, to which macros such as {@code all} expand.
      *
-     * @param second the slot of the element or value if the first variable is the index or key, or
-     *     -1 if there is only one variable
+     * @param second the frame slot of the second iteration variable, or -1 if there is only one
      */
     record Comprehension(
             EvalNode range,
@@ -140,8 +139,9 @@ final class ConstructionEvalNodes {
         }
 
         /**
-         * Runs one iteration. A failed step stores its error in the accumulator, which a later step
-         * may override, as in {@code [0, 1].exists(x, 1/x > 0)}.
+         * Runs one iteration and returns whether to continue. An error is stored in the
+         * accumulator, because a later iteration may override it, as in {@code [0, 1].exists(x, 1/x
+         * > 0)}.
          */
         private boolean iterate(Object one, Object two, Frame frame) {
             CostBudget budget = frame.budget();

@@ -30,7 +30,7 @@ import java.util.Map;
  */
 final class CostEstimator {
 
-    /** The key and value sizes of a list or map. */
+    /** The size ranges of the keys and of the elements in a list or map. */
     private record ElementSizes(CostRange key, CostRange value) {
         static @Nullable ElementSizes union(
                 @Nullable ElementSizes one, @Nullable ElementSizes other) {
@@ -110,7 +110,7 @@ final class CostEstimator {
         return paths.getOrDefault(expression.id(), List.of());
     }
 
-    /** Returns the checked type, or dyn if there is none, as for the name of an optional field. */
+    /** Returns the expression's type, or {@code dyn} if the type checker assigned none. */
     private CelType type(CelExpr expression) {
         return tree.getType(expression.id()).orElse(SimpleType.DYN);
     }
@@ -226,7 +226,10 @@ final class CostEstimator {
         return targetCost.plus(own);
     }
 
-    /** Records the element sizes of a conditional or a list concatenation. */
+    /**
+     * Records the element sizes of the result of {@code ?:} or {@code +}, as the union of the
+     * operands' sizes.
+     */
     private void joinContents(CelExpr expression, CelCall call) {
         int first = call.function().equals("_?_:_") ? 1 : 0;
         if (first == 1 || call.function().equals("_+_")) {
@@ -282,7 +285,10 @@ final class CostEstimator {
         };
     }
 
-    /** Returns the size bound that a variable's type declares for a path. */
+    /**
+     * Returns the declared size range of the value at a path such as {@code self.spec}, or null if
+     * it is unknown.
+     */
     @Nullable CostRange declaredSize(List<String> path) {
         DeclaredType type = path.isEmpty() ? null : variables.get(path.getFirst());
         if (type == null && path.size() == 1) {

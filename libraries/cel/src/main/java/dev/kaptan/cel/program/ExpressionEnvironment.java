@@ -35,7 +35,9 @@ public final class ExpressionEnvironment {
     private final List<String> names;
     private final CelCompiler compiler;
 
-    /** The declared object types if expressions may construct objects, otherwise null. */
+    /**
+     * The declared object types by name; null unless this environment is for mutation expressions.
+     */
     private final @Nullable Map<String, CelType> objects;
 
     public ExpressionEnvironment(Map<String, DeclaredType> variables) {
@@ -131,7 +133,7 @@ public final class ExpressionEnvironment {
         return compiler.toCompilerBuilder().setTypeProvider(new DeclaredTypeProvider(all)).build();
     }
 
-    /** Formats a type. cel-java uses a different name for the null type. */
+    /** Formats a type as cel-go does, which calls the null type {@code null_type}. */
     static String typeName(CelType type) {
         return NULL.matcher(CelTypes.format(type)).replaceAll("null_type");
     }

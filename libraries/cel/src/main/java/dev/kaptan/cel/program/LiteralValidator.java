@@ -55,7 +55,8 @@ final class LiteralValidator extends CelExprVisitor {
             case "timestamp" -> literal(call, "timestamp", Rfc3339Parser::parse);
             case "format" -> {
                 format(expr, call);
-                // Skip the same-type check, because format's argument list may mix types.
+                // Do not visit the arguments: unlike other list literals, format's list may mix
+                // types.
                 return;
             }
             default -> {
@@ -87,12 +88,12 @@ final class LiteralValidator extends CelExprVisitor {
     }
 
     /**
-     * Reports an element whose type differs from the first element's, and returns the first type.
+     * Reports an error if an element's type differs from {@code first}. Returns the first element's
+     * type.
      */
     private CelType requireSameType(@Nullable CelType first, CelExpr element, boolean optional) {
         CelType type = tree.getTypeOrThrow(element.id());
-        // Unwrap an optional element's type, unless it is dyn or null, which have no type
-        // parameter.
+        // For an optional element, compare the content type. dyn and null have none.
         boolean known = optional && !type.parameters().isEmpty();
         CelType content = known ? type.parameters().getFirst() : type;
         if (first != null && !first.equals(content)) {

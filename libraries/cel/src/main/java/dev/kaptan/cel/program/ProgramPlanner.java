@@ -38,7 +38,9 @@ import java.util.Set;
 /** Converts a type-checked syntax tree into evaluation nodes. */
 final class ProgramPlanner {
 
-    /** The functions that are constant-folded if their argument is a literal. */
+    /**
+     * The conversion functions, which are evaluated at compile time if their argument is a literal.
+     */
     private static final Set<String> CONVERSIONS =
             Set.of(
                     "bool",
@@ -56,9 +58,7 @@ final class ProgramPlanner {
     private final Map<String, Integer> slots = new HashMap<>();
     private int slotCount;
 
-    /**
-     * @param variables the variable names, which occupy the first slots
-     */
+    /** Creates a planner that assigns the first frame slots to the given variables. */
     ProgramPlanner(CelAbstractSyntaxTree tree, List<String> variables) {
         this.tree = tree;
         for (String variable : variables) {
@@ -75,7 +75,7 @@ final class ProgramPlanner {
         return plan(tree.getExpr());
     }
 
-    /** Returns the number of slots that the plan needs. */
+    /** Returns the number of variable slots that an evaluation frame needs. */
     int slotCount() {
         return slotCount;
     }
@@ -108,7 +108,7 @@ final class ProgramPlanner {
         };
     }
 
-    /** Resolves a variable. Any other name that passed the checker is a type. */
+    /** Resolves an identifier to a variable, or else to a type name such as {@code int}. */
     private EvalNode name(String name) {
         Integer slot = slots.get(name);
         return slot == null ? new Constant(new TypeValue(name)) : new Variable(name, slot);

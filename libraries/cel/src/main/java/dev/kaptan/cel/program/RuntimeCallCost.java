@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Computes the runtime cost of a call from its arguments, as upstream does. {@code join} is charged
- * by its inputs, because the cost is computed before the call.
+ * Computes the runtime cost of a call from its arguments, as upstream does. Unlike upstream, it
+ * charges {@code join} by input size, because the result is not known yet.
  */
 @FunctionalInterface
 interface RuntimeCallCost {

@@ -16,8 +16,8 @@ final class ShortCircuitEvalNodes {
     }
 
     /**
-     * {@code &&} and {@code ||}. One decisive operand determines the result even if the other
-     * fails.
+     * Evaluates {@code &&} or {@code ||}. If either operand equals {@code shortCircuitValue}, an
+     * error in the other is ignored.
      *
      * @param shortCircuitValue false for {@code &&}, true for {@code ||}
      */
@@ -67,7 +67,7 @@ final class ShortCircuitEvalNodes {
         }
     }
 
-    /** A comprehension's loop condition. An error does not end the loop. */
+    /** A comprehension's loop condition. It treats an error as true, so that the loop continues. */
     record NotStrictlyFalse(EvalNode operand) implements EvalNode {
         @Override
         public Object evaluate(Frame frame) {

@@ -98,7 +98,10 @@ final class SignatureParser {
         };
     }
 
-    /** Returns whether the character is part of a name. A dot before a parameter list is not. */
+    /**
+     * Returns whether the character at the index is part of a type name. The dot in {@code
+     * string.(int)} is not.
+     */
     private boolean isName(int index) {
         char unit = text.charAt(index);
         return Character.isLetterOrDigit(unit)

@@ -27,12 +27,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Converts a CEL value to JSON, with a size limit. Shared values are written repeatedly, so a short
- * expression could otherwise produce unlimited output.
+ * Converts a CEL value to JSON. The size is limited, because a short expression can repeat a value
+ * often enough to produce huge output.
  */
 public final class CelToJsonConverter {
 
-    /** The maximum request size. */
+    /** The maximum size of the JSON, which equals the API server's request size limit. */
     private static final long MAX_BYTES = 3 * 1024 * 1024;
 
     private long bytes;
@@ -40,7 +40,7 @@ public final class CelToJsonConverter {
     private CelToJsonConverter() {}
 
     /**
-     * Returns an independent JSON tree, as the parser would produce it.
+     * Converts a CEL value to a new JSON tree.
      *
      * @throws CelException if the value has no JSON form or exceeds the request size limit
      */

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A list with {@code x-kubernetes-list-type: map}. Elements are identified by their keys, and with
- * {@code +} the right side's elements replace the left side's.
+ * A list with {@code x-kubernetes-list-type: map}. In {@code a + b}, an element of {@code b}
+ * replaces the element of {@code a} that has the same keys.
  */
 final class JsonKeyedList extends JsonList implements SetOrMapList {
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A CEL object backed by JSON with declared properties. Undeclared properties are not fields, but
- * equality compares them under their JSON names.
+ * A CEL object backed by a JSON object. Expressions can select only the properties that the schema
+ * declares, but equality compares all properties.
  */
 record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
 

@@ -31,7 +31,7 @@ public final class JsonToCelConverter {
         };
     }
 
-    /** Converts an element or entry value, whose schema may be null. */
+    /** Converts JSON to a CEL value of the given type, or without a schema if the type is null. */
     static Object of(JsonNode json, @Nullable SchemaType type) {
         return type == null ? of(json) : typed(json, type);
     }

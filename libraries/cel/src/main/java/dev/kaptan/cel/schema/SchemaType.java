@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The CEL type of a structural schema, with the conversion of its values. Properties without a
- * schema are not accessible.
+ * The CEL type of a structural schema, which also converts JSON to values of that type. CEL cannot
+ * access properties that have no schema.
  */
 public final class SchemaType {
 
@@ -65,18 +65,18 @@ public final class SchemaType {
     }
 
     /**
-     * Derives the type of a schema.
+     * Derives the CEL type of a schema.
      *
-     * @param name the type name for error messages, which nested types extend
-     * @param resource whether it is a whole resource, which always has {@code apiVersion}, {@code
-     *     kind} and the name in {@code metadata}
-     * @return null if CEL cannot access such values
+     * @param name the type name for error messages, and the prefix for the names of nested types
+     * @param resource whether the schema is for a whole resource, which always has {@code
+     *     apiVersion}, {@code kind} and {@code metadata.name}
+     * @return the type, or null if CEL cannot access values of this schema
      */
     public static @Nullable SchemaType of(ObjectNode schema, String name, boolean resource) {
         return SchemaTypeReader.read(schema, name, resource);
     }
 
-    /** Returns the type for a variable declaration. */
+    /** Returns this type in the form needed to declare a CEL variable. */
     public DeclaredType declared() {
         return declared;
     }
@@ -107,7 +107,7 @@ public final class SchemaType {
         return names;
     }
 
-    /** Returns the longer of a property's two CEL names, which is the escaped one. */
+    /** Returns the escaped name of a property that is also accessible unescaped. */
     private static String escaped(String one, String other) {
         return one.length() > other.length() ? one : other;
     }

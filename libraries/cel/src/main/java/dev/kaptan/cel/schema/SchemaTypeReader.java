@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Derives CEL types from schemas. As upstream, an unbounded value is assumed to fill a 3 MiB
- * request with the smallest possible JSON.
+ * Derives CEL types from schemas. As upstream, the size of a value without a declared maximum is
+ * bounded by what fits in a 3 MiB request.
  */
 final class SchemaTypeReader {
 
@@ -103,7 +103,7 @@ final class SchemaTypeReader {
                 fields.put(field, new Field(jsonName, type));
             }
             if (jsonName.equals("namespace")) {
-                // "namespace" used to be reserved in CEL, so accept it both escaped and plain.
+                // Also expose "namespace" unescaped, so that rules can use either spelling.
                 fields.put(jsonName, new Field(jsonName, type));
             }
             if (required.contains(jsonName) && !part.has("default")) {
@@ -143,7 +143,10 @@ final class SchemaTypeReader {
                         .orElse(0);
     }
 
-    /** Returns the schema with the fields that every resource has. */
+    /**
+     * Returns the schema with {@code apiVersion}, {@code kind} and the {@code metadata} name fields
+     * added.
+     */
     private static ObjectNode withMetadata(ObjectNode schema) {
         ObjectNode text = JsonNodeFactory.instance.objectNode().put("type", "string");
         ObjectNode whole = schema.objectNode();

@@ -23,7 +23,7 @@ public record DeclaredType(
 
     /** The kinds of CEL types. */
     public enum Kind {
-        /** Known only at runtime. */
+        /** A type that is known only at runtime ({@code dyn}). */
         DYNAMIC,
         SCALAR,
         LIST,
@@ -57,12 +57,12 @@ public record DeclaredType(
         return simple(Kind.SCALAR, name, maxSize, minSerializedSize);
     }
 
-    /** Creates a dynamic type with a maximum number of characters. */
+    /** Creates a {@code dyn} type whose values have at most {@code maxSize} characters. */
     public static DeclaredType dynamic(long maxSize) {
         return simple(Kind.DYNAMIC, "dyn", maxSize, 1);
     }
 
-    /** Creates a library type. */
+    /** Creates a type that a function library defines, such as {@code kubernetes.Quantity}. */
     public static DeclaredType named(String name) {
         return simple(Kind.NAMED, name, 0, 2);
     }

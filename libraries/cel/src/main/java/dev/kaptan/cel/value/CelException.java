@@ -1,8 +1,9 @@
 package dev.kaptan.cel.value;
 
 /**
- * A CEL evaluation error, such as a missing key or a division by zero. Logical operators may absorb
- * it. It has no stack trace, because user input causes it.
+ * A CEL evaluation error, such as a missing key or a division by zero. {@code &&} and {@code ||}
+ * ignore it if the other operand decides the result. It has no stack trace, because user input
+ * causes it.
  */
 public final class CelException extends RuntimeException {
 

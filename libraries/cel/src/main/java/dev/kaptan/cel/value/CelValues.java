@@ -160,7 +160,10 @@ public final class CelValues {
         };
     }
 
-    /** Compares by code point, which matches UTF-8 order. Java compares UTF-16 units. */
+    /**
+     * Compares strings by code point, as CEL requires. {@link String#compareTo} compares UTF-16
+     * units.
+     */
     private static int compareText(String one, String other) {
         int length = Math.min(one.length(), other.length());
         for (int index = 0; index < length; index++) {

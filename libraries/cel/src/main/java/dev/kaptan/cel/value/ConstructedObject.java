@@ -33,8 +33,8 @@ public record ConstructedObject(String typeName, Map<String, Object> values)
 
     /**
      * Returns an error for each nested object with the wrong type name. For example, the field
-     * {@code spec} of {@code Object} must be an {@code Object.spec}. As upstream, the type checker
-     * does not enforce this.
+     * {@code spec} of {@code Object} must be an {@code Object.spec}. As upstream, this is checked
+     * at runtime.
      */
     public List<String> typeErrors() {
         var wrong = new ArrayList<String>();

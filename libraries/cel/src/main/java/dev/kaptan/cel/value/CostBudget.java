@@ -1,9 +1,9 @@
 package dev.kaptan.cel.value;
 
 /**
- * Tracks and limits the cost of one evaluation, in upstream's units of about 50 ns. A separate work
- * limit counts the elements and characters of operations that upstream charges as one unit, so that
- * no expression occupies a thread for long. Not thread-safe.
+ * Tracks and limits the cost of one CEL evaluation, in upstream's units of about 50 ns. A second
+ * limit applies to "work", the number of elements and characters processed, because upstream's cost
+ * is constant for some slow operations. Not thread-safe.
  */
 public final class CostBudget {
 

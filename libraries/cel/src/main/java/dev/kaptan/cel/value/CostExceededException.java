@@ -1,6 +1,9 @@
 package dev.kaptan.cel.value;
 
-/** Thrown when an evaluation exceeds its cost budget. No CEL operator absorbs it. */
+/**
+ * Thrown when an evaluation exceeds its cost budget. Unlike {@link CelException}, it always aborts
+ * the evaluation.
+ */
 public final class CostExceededException extends RuntimeException {
 
     public CostExceededException() {

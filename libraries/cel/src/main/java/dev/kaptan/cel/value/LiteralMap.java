@@ -14,7 +14,7 @@ public final class LiteralMap implements MapValue {
     private final Map<Object, Object> values = new HashMap<>();
     private final List<Object> keys = new ArrayList<>();
 
-    /** Adds an entry during construction. An existing key keeps its position. */
+    /** Adds an entry while the map is being built. An existing key keeps its position. */
     public LiteralMap put(Object key, Object value) {
         if (values.put(canonical(key), value) == null) {
             keys.add(key);

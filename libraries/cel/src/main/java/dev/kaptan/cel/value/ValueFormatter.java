@@ -12,7 +12,7 @@ public final class ValueFormatter {
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss");
 
-    /** Numbers from this power of ten upward are written with an exponent. */
+    /** The decimal exponent from which a double is written in scientific notation. */
     private static final int EXPONENT_THRESHOLD = 6;
 
     private ValueFormatter() {}
@@ -54,7 +54,7 @@ public final class ValueFormatter {
         return digits.charAt(0) + fraction + "e" + (exponent < 0 ? "-" : "+") + power;
     }
 
-    /** Formats seconds with as many decimals as needed, such as {@code 5400s} or {@code 1.5s}. */
+    /** Formats a duration in seconds, such as {@code 5400s} or {@code 1.5s}. */
     public static String of(Duration duration) {
         var seconds = BigDecimal.valueOf(duration.getSeconds());
         var exact = seconds.add(BigDecimal.valueOf(duration.getNano(), 9));

@@ -1,6 +1,6 @@
 /**
- * CEL runtime values with their equality, ordering and types, and the evaluation budget. bool,
- * string, double, list and map use Java types, and int is {@code Long}.
+ * CEL runtime values with their equality, ordering and types, and the evaluation budget. CEL's
+ * bool, int, double, string and list are plain Java values; int is {@code Long}.
  */
 @NullMarked
 package dev.kaptan.cel.value;

@@ -33,11 +33,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Configures Jetty with {@code /healthz} and {@code /metrics}, without the rest of Spring Boot's
- * auto-configuration.
+ * Configures Jetty to serve {@code /healthz} and {@code /metrics}. {@link SpringApplicationFactory}
+ * sets these paths.
  *
- * <p>The auto-configurations are listed explicitly because standalone mode has those of all
- * services on the class path. {@link SpringApplicationFactory} sets the paths.
+ * <p>Spring Boot's auto-configurations are imported one by one, because in standalone mode the
+ * class path also has those of all other services.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({

@@ -3,7 +3,7 @@ package dev.kaptan.client.boot;
 import java.util.Objects;
 
 /**
- * Identifies a Kaptan component to the API server; each component declares this bean.
+ * Identifies a Kaptan component to the API server. Each component declares one as a bean.
  *
  * @param name the name in the User-Agent, such as {@code scheduler}
  * @param eventSource the source of Events, using upstream's name, such as {@code default-scheduler}

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Authenticates requests by bearer token and authorizes their paths through the API server. The
+ * Asks the API server to authenticate each request's bearer token and to authorize its path. The
  * health check is open to all clients.
  */
 final class DelegatedAuthFilter extends HttpFilter {

@@ -35,9 +35,10 @@ public final class DelegatedAuthorizer {
     }
 
     /**
-     * Returns the HTTP status for a request: 200, 401, 403, or 503 if no decision can be obtained.
+     * Authorizes a request. Returns the HTTP status 200, 401 or 403, or 503 if no decision could be
+     * obtained.
      *
-     * @param attributes adds the attributes of the requested action
+     * @param attributes adds the requested action to the SubjectAccessReview
      */
     public int authorize(
             HttpServletRequest request,

@@ -11,7 +11,10 @@ import org.springframework.core.env.MapPropertySource;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Accepts the names that properties had before 0.1.0. A value under the current name wins. */
+/**
+ * Maps property names from before version 0.1.0 to their current names. If both are set, the
+ * current name takes precedence.
+ */
 final class RenamedProperties {
 
     private static final Logger LOG = LoggerFactory.getLogger(RenamedProperties.class);

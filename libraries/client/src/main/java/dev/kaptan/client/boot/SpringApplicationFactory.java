@@ -12,10 +12,10 @@ public final class SpringApplicationFactory {
     private SpringApplicationFactory() {}
 
     /**
-     * Creates an application that reads its defaults from {@code kaptan-<service>.yml}. Installing
-     * a shutdown hook and exiting the JVM are left to {@code main}.
+     * Creates an application that reads its defaults from {@code kaptan-<service>.yml}. The
+     * application installs no shutdown hook and never exits the JVM; {@code main} does that.
      *
-     * @param listen the default {@code server.port}, on loopback
+     * @param listen the default port, on the loopback interface
      */
     public static SpringApplication application(
             Class<?> configuration, String service, int listen) {

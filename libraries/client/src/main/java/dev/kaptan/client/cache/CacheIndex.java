@@ -15,13 +15,13 @@ import java.util.function.Function;
  * @param values a pure function that returns an object's index values
  */
 public record CacheIndex<T>(String name, Function<? super T, ? extends Collection<String>> values) {
-    /** The index by namespace, which every store has. */
+    /** The name of the index by namespace, which every store has. */
     public static final String NAMESPACE = "namespace";
 
-    /** The index by the UID of the controller owner. */
+    /** The name of the index by the UID of an object's controller. */
     public static final String CONTROLLER = "controller";
 
-    /** The index of Pods by {@code spec.nodeName}. */
+    /** The name of the index of Pods by {@code spec.nodeName}. */
     public static final String NODE = "node";
 
     public CacheIndex {

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Holds back other requests while the first one connects, so that they reuse its HTTP/2 connection.
- * Otherwise the JDK client opens a connection per request and keeps only one, which costs a TLS
- * handshake per informer at every start.
+ * Delays other requests until the first request has connected, so that they reuse its HTTP/2
+ * connection. Otherwise the JDK client opens a connection per request and keeps only one, which
+ * costs one TLS handshake per informer at startup.
  */
 final class FirstRequestGate {
 

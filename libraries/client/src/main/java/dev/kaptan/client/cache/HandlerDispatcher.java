@@ -8,16 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Delivers changes to one event handler. If the handler throws, its next notification for that
- * object is relative to the last state that it accepted.
+ * Delivers changes to one event handler. If the handler throws, its next update for that object
+ * uses the last successfully handled state as the old state.
  */
 final class HandlerDispatcher<T extends HasMetadata> {
     private final InformerEventHandler<? super T> handler;
     private final SkippedObjectTracker skips;
 
     /**
-     * For each object that the handler failed on, the last state that it accepted, or null if there
-     * is none.
+     * The last successfully handled state of each object for which the handler threw; null if the
+     * object was never handled successfully.
      */
     private final Map<ObjectKey, @Nullable T> accepted = new HashMap<>();
 
@@ -27,7 +27,9 @@ final class HandlerDispatcher<T extends HasMetadata> {
     }
 
     /**
-     * @param before null for an object that is new in the cache
+     * Notifies the handler of an added or updated object.
+     *
+     * @param before null if the object is new in the cache
      */
     void changed(@Nullable T before, T after) {
         var key = ObjectKey.of(after);

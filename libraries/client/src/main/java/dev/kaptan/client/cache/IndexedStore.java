@@ -80,7 +80,6 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
         return objects.size();
     }
 
-    /** An index and its entries. */
     private record IndexData<T>(
             CacheIndex<T> index,
             Consumer<RuntimeException> failures,
@@ -90,7 +89,7 @@ final class IndexedStore<T extends HasMetadata> implements Store<T> {
                 CacheIndex<T> index,
                 Consumer<RuntimeException> failures,
                 Map<ObjectKey, T> objects) {
-            // Ignores index failures here; they are reported on the object's next change.
+            // Ignore index function failures here; they are reported when the object next changes.
             var data = new IndexData<T>(index, failure -> {}, new ConcurrentHashMap<>());
             objects.forEach((key, object) -> data.replace(key, null, object));
             return new IndexData<>(index, failures, data.byValue);

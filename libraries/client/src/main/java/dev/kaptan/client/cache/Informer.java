@@ -115,8 +115,8 @@ public final class Informer<T extends HasMetadata> {
     }
 
     private void put(T object) {
-        // Drops managedFields, a third of an object, which no controller reads. The server
-        // preserves them on update.
+        // Drop managedFields: they make up a third of an object and no controller reads them. The
+        // server preserves them on update.
         object.getMetadata().setManagedFields(new ArrayList<>());
         if (resource.metadataOnly()) {
             stripLabelsAndAnnotations(object.getMetadata());
@@ -127,8 +127,8 @@ public final class Informer<T extends HasMetadata> {
     }
 
     /**
-     * Saves memory: metadata-only caches hold every object in the cluster and are only used to
-     * follow owner references.
+     * Removes labels and annotations to save memory. Metadata-only caches hold every object in the
+     * cluster and are used only to follow owner references.
      */
     private static void stripLabelsAndAnnotations(ObjectMeta metadata) {
         metadata.setLabels(Map.of());
@@ -136,7 +136,7 @@ public final class Informer<T extends HasMetadata> {
         metadata.setAdditionalProperties(Map.of());
     }
 
-    /** Skips an undecodable object; the cache keeps its last decoded state. */
+    /** Skips an object that cannot be decoded. The cache keeps its previous state. */
     private void skip(UndecodableObject object) {
         skips.failed(object.cause());
         skips.finishHandling(object.identity());
@@ -157,7 +157,6 @@ public final class Informer<T extends HasMetadata> {
         }
     }
 
-    /** Reports the objects that are still skipped. */
     void reportSkippedObjects() {
         lock.lock();
         try {

@@ -15,7 +15,7 @@ public interface InformerEventHandler<T> {
     /** Called when an object is added to the cache. */
     void added(T object);
 
-    /** Called when an object changes. The two states may be equal after a reconnect. */
+    /** Called when an object changes. After a reconnect, before and after may be equal. */
     void updated(T before, T after);
 
     /** Called with the last known state of a deleted object. */

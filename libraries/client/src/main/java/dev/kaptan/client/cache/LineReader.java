@@ -10,7 +10,7 @@ import java.io.InputStream;
 final class LineReader {
     private static final int CHUNK = 8192;
 
-    /** Ten times the largest request that the API server accepts. */
+    /** The maximum line length: ten times the largest request that the API server accepts. */
     static final int MAX_LINE_BYTES = 32 << 20;
 
     private final InputStream in;

@@ -28,8 +28,10 @@ final class ListReader {
             List<UndecodableObject> undecodable) {}
 
     /**
-     * @throws DatabindException if an item cannot be decoded as the type; {@link
-     *     #readSkippingUndecodable} identifies which
+     * Reads one page of a list.
+     *
+     * @throws DatabindException if an item cannot be decoded; use {@link #readSkippingUndecodable}
+     *     to find out which one
      */
     static <T extends HasMetadata> ListChunk<T> read(InputStream body, Class<T> type)
             throws IOException {

@@ -64,7 +64,7 @@ final class ListWatch<T extends HasMetadata> {
         }
     }
 
-    /** Opens a stream of watch events; the server ends it after the given time. */
+    /** Opens a stream of watch events, which the server ends after {@code timeoutSeconds}. */
     InputStream watch(String resourceVersion, int timeoutSeconds)
             throws IOException, InterruptedException {
         var query =

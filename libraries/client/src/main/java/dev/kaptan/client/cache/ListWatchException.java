@@ -17,10 +17,10 @@ final class ListWatchException extends IOException {
     }
 
     /**
-     * Returns whether the server cannot watch from the resourceVersion, so that a relist is needed.
+     * Returns whether the watch's resourceVersion is unusable, so that a relist is needed.
      *
-     * <p>410 means that the version is too old. 504 and 400 mean that the server has not reached
-     * it, for example after its store was restored from a backup.
+     * <p>Status 410 means that the version is too old. 504 and 400 mean that it is newer than the
+     * server's, for example after a restore from backup.
      */
     boolean requiresRelist() {
         return code == GONE || code == TIMEOUT || code == BAD_REQUEST;

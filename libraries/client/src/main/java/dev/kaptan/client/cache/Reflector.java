@@ -112,7 +112,7 @@ final class Reflector<T extends HasMetadata> implements Runnable {
         Thread.sleep(delay);
     }
 
-    /** Stops the loop; the caller then interrupts the thread. */
+    /** Stops the list and watch loop. The caller must then interrupt the loop's thread. */
     void stop() {
         stopped = true;
         var open = stream;

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The informers of a component: one for each resource, shared by all users.
+ * The informers of a component. Each resource has one informer, which all callers share.
  *
  * <p>Request informers, add indexes and handlers, then call {@link #start()}. Informers that are
- * requested later start immediately. Each costs one thread that blocks on its watch.
+ * requested later start immediately. Each informer uses one thread.
  */
 public final class SharedInformers implements AutoCloseable {
     private static final Backoff BACKOFF =
@@ -91,7 +91,7 @@ public final class SharedInformers implements AutoCloseable {
         return true;
     }
 
-    /** Returns the paths of the resources that have not synced yet, for the health check. */
+    /** Returns the API paths of the resources whose informers have not synced yet. */
     public List<String> unsynced() {
         return informers().stream()
                 .filter(informer -> !informer.synced())

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 public interface SkippedObjectListener {
     /**
-     * Called when an object is first skipped; not called again for it before {@link
+     * Called when an object is first skipped. Not called again for that object until after {@link
      * #noLongerSkipped}.
      */
     void skipped(HasMetadata object, RuntimeException cause);

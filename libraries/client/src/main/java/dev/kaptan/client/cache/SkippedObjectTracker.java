@@ -8,8 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Tracks the objects that one informer skips. Collects failures while an object is handled; {@link
- * #finishHandling} then decides whether it is skipped. Guarded by the informer's lock.
+ * Tracks the objects that one informer skips. Failures are collected while an object is handled,
+ * and {@link #finishHandling} marks the object as skipped if there were any. Guarded by the
+ * informer's lock.
  */
 final class SkippedObjectTracker {
     private final SkippedObjectListener report;
@@ -29,7 +30,10 @@ final class SkippedObjectTracker {
         }
     }
 
-    /** Finishes handling an object, and notifies the listener if its skipped state changed. */
+    /**
+     * Marks the object as skipped if a failure was recorded, and otherwise as not skipped. Notifies
+     * the listener of a change.
+     */
     void finishHandling(HasMetadata object) {
         var cause = failure;
         failure = null;

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * An object that could not be decoded into its Java type.
  *
- * @param identity only its kind, name, UID and version
+ * @param identity the fields that identify the object, such as its kind, name and UID
  */
 record UndecodableObject(PartialObjectMetadata identity, JacksonException cause) {
 

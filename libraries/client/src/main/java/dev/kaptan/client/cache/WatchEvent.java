@@ -29,7 +29,7 @@ sealed interface WatchEvent<T> {
     record Bookmark<T>(String resourceVersion) implements WatchEvent<T> {}
 
     /**
-     * Parses a line directly into the typed object.
+     * Parses one line of a watch stream.
      *
      * @throws ListWatchException if the line is an ERROR event
      * @throws IOException if the line is not a watch event

@@ -16,7 +16,7 @@ public sealed interface Credentials {
     }
 
     /**
-     * PEM files and a token, each needed only if the server requires it.
+     * Credentials given as PEM files and a token. Each is optional unless the server requires it.
      *
      * @param master the server's address, such as {@code https://127.0.0.1:6443}
      */

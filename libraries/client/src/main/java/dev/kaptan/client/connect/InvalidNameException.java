@@ -14,7 +14,7 @@ public final class InvalidNameException extends KubernetesClientException {
     private static final long serialVersionUID = 1L;
     private static final int SHOWN_CHARACTERS = 253;
 
-    /** Uses the same message as client-go. */
+    /** Creates an exception with the same message as client-go's. */
     InvalidNameException(String name, String reason) {
         super(
                 new StatusBuilder()

@@ -19,8 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Creates a component's API server client; one is enough for a process. Clients validate names
- * ({@link PathSegments}) and limit the size and duration of responses.
+ * Creates the API server client of a component. A process needs only one client. Clients validate
+ * resource names ({@link PathSegments}) and limit the size and duration of responses.
  */
 public final class KubernetesClientFactory {
     private static final String REQUESTS = "REQUESTS";
@@ -30,14 +30,14 @@ public final class KubernetesClientFactory {
             ResponseLimitInterceptor.forHeap(REQUEST_TIMEOUT);
 
     /**
-     * Shared because deserializers are built on first use, which takes longer than most requests.
+     * Shared by all clients, because building its deserializers takes longer than most requests.
      */
     private static final KubernetesSerialization SHARED = new NullTolerantSerialization();
 
     private KubernetesClientFactory() {}
 
     /**
-     * Opens a client without contacting the server, which may therefore start later.
+     * Creates a client without contacting the server, so the server need not be running yet.
      *
      * @param component the caller's name in the server's audit log, such as {@code scheduler}
      * @throws UnusableCredentialsException if a file is missing or cannot be parsed; the message
@@ -75,8 +75,8 @@ public final class KubernetesClientFactory {
     }
 
     /**
-     * Opens a second connection to the same server without credentials. The first connection's
-     * request interceptor also applies to it.
+     * Creates a second client for the same server, without the given client's credentials. Both
+     * clients use the same request interceptor.
      *
      * @param users sets the credentials of each request, replacing fabric8's impersonation headers
      */
@@ -112,8 +112,8 @@ public final class KubernetesClientFactory {
     }
 
     /**
-     * Disables token refresh for clients that have only a certificate. After a minute, fabric8
-     * would otherwise parse the kubeconfig again for every request.
+     * Disables token refresh for clients that authenticate only with a certificate. Otherwise,
+     * after the first minute, fabric8 would reparse the kubeconfig for every request.
      */
     private static void disableTokenRefresh(Config config) {
         boolean certificate =

@@ -20,7 +20,10 @@ public final class ListPager {
     /** client-go's page size. */
     private static final long PAGE_SIZE = 500;
 
-    /** This many objects fit within the limit even if each has the store's maximum size. */
+    /**
+     * The page size used after a response was too large. A page this small fits even if every
+     * object has the maximum size.
+     */
     private static final long SMALL_PAGE_SIZE = 16;
 
     /** Requests one page, with the {@code limit} and {@code continue} of the options. */

@@ -19,10 +19,10 @@ import java.lang.reflect.TypeVariable;
 import java.util.List;
 
 /**
- * Validates every name that a caller gives to fabric8's DSL (ADR 45). fabric8 joins names into a
- * URL as they are, after which no interceptor can tell the name {@code web/log} from a subresource,
- * and it has no hook before that. The client and each DSL step up to the name are therefore dynamic
- * proxies.
+ * Validates every resource name that is passed to fabric8's DSL (ADR 45). fabric8 inserts names
+ * into the URL unescaped, so an HTTP interceptor cannot distinguish the name {@code web/log} from a
+ * subresource. fabric8 has no earlier hook, so the client and its DSL objects are wrapped in
+ * dynamic proxies.
  */
 public final class NameValidatingClient implements InvocationHandler {
 
@@ -68,8 +68,8 @@ public final class NameValidatingClient implements InvocationHandler {
     }
 
     /**
-     * Returns the interface to proxy if the result is a DSL step that accepts names, otherwise
-     * null.
+     * Returns the interface with which to proxy a method's result, or null if the result is not a
+     * DSL object that accepts names.
      */
     private static @Nullable Class<?> nextStep(
             Object proxy, Method method, @Nullable Object result) {
@@ -85,7 +85,7 @@ public final class NameValidatingClient implements InvocationHandler {
                         || Nameable.class.isAssignableFrom(declared)
                         || Namespaceable.class.isAssignableFrom(declared)
                         || declared == NamespaceableResource.class;
-        // Skips generic methods, whose result the caller casts to a type that is unknown here.
+        // Do not proxy the result of a generic method: the caller casts it to an unknown type.
         return acceptsNames
                         && declared.isInterface()
                         && !(method.getGenericReturnType() instanceof TypeVariable<?>)
@@ -115,7 +115,7 @@ public final class NameValidatingClient implements InvocationHandler {
         }
     }
 
-    /** Skips unset values: an object may have no namespace, or only a generateName. */
+    /** Validates a name unless it is unset: an object may lack a namespace or use generateName. */
     private static void validateIfSet(@Nullable String name) {
         if (name != null && !name.isEmpty()) {
             PathSegments.requireLiteral(name);

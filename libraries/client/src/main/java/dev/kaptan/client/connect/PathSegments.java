@@ -8,13 +8,13 @@ import java.net.URLEncoder;
 
 /**
  * Validates and escapes names for use as URL path segments. The API server does not validate most
- * references in objects, and a name such as {@code web/log} would make a client call a subresource
- * with its own permissions. The rules are those of client-go's {@code IsValidPathSegmentName}, plus
- * a length limit.
+ * references between objects, so a name such as {@code web/log} could trick a privileged client
+ * into calling a subresource. The rules are those of client-go's {@code IsValidPathSegmentName},
+ * plus a length limit.
  */
 public final class PathSegments {
 
-    /** Even with every character escaped, a name must fit the server's limit for headers. */
+    /** The maximum name length. Even fully escaped, such a name fits the server's header limit. */
     private static final int MAX_LENGTH = 1024;
 
     /**
@@ -26,9 +26,10 @@ public final class PathSegments {
     private PathSegments() {}
 
     /**
-     * Escapes a name as one segment, for a path that the caller assembles.
+     * Escapes a name for use as one URL path segment.
      *
-     * @throws InvalidNameException if it is empty, ".", "..", too long, or contains "/" or "%"
+     * @throws InvalidNameException if the name is empty, ".", "..", too long, or contains "/" or
+     *     "%"
      */
     public static String encode(String name) {
         String reason = violation(name);
@@ -45,7 +46,7 @@ public final class PathSegments {
         return violation(name) == null && firstToEscape(name) < 0;
     }
 
-    /** Rejects names that are invalid or need escaping, which fabric8 does not do. */
+    /** Rejects a name that is invalid or needs escaping, because fabric8 does not escape names. */
     static void requireLiteral(String name) {
         String reason = violation(name);
         if (reason != null) {

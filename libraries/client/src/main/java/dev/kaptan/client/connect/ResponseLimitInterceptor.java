@@ -22,7 +22,7 @@ final class ResponseLimitInterceptor implements Interceptor {
 
     static final String NAME = "RESPONSE_LIMITS";
 
-    /** The response was cancelled because of its size. */
+    /** Thrown when a response exceeds the size limit. */
     static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -42,14 +42,14 @@ final class ResponseLimitInterceptor implements Interceptor {
     private final Duration timeout;
 
     /**
-     * @param timeout from the headers to the end of the body
+     * @param timeout the time allowed for reading the body after the headers have arrived
      */
     ResponseLimitInterceptor(long maxBytes, Duration timeout) {
         this.maxBytes = maxBytes;
         this.timeout = timeout;
     }
 
-    /** Limits the size to a sixteenth of the heap, but to no less than 32 MiB. */
+    /** Creates an interceptor whose size limit is 1/16 of the heap, but at least 32 MiB. */
     static ResponseLimitInterceptor forHeap(Duration timeout) {
         return new ResponseLimitInterceptor(
                 Math.max(SMALLEST_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION),

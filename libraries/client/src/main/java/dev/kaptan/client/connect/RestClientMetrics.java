@@ -43,7 +43,10 @@ public final class RestClientMetrics implements Interceptor {
         this.registry = registry;
     }
 
-    /** Called just before a request is sent. In earlier hooks the request has a different ID. */
+    /**
+     * Records the request's start time. fabric8 calls this just before sending; its earlier hooks
+     * see a different request ID.
+     */
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {

@@ -1,7 +1,8 @@
 package dev.kaptan.client.connect;
 
 /**
- * Thrown when a file or setting for connecting to the API server is unusable. The message names it.
+ * Thrown when a file or setting for connecting to the API server is unusable. The message names the
+ * file or setting.
  */
 public final class UnusableCredentialsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;

@@ -23,7 +23,10 @@ public final class ClaimReservations {
         return of(claim).stream().anyMatch(user -> uid.equals(user.getUid()));
     }
 
-    /** Returns whether the object is not yet a consumer and the list is not full. */
+    /**
+     * Returns whether the object with this UID can be added: it is not a consumer yet, and {@code
+     * reservedFor} is not full.
+     */
     public static boolean mayAdd(ResourceClaim claim, String uid) {
         return of(claim).size() < MAX_CONSUMERS && !contains(claim, uid);
     }

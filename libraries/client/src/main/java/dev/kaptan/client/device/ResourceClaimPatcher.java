@@ -56,7 +56,9 @@ public final class ResourceClaimPatcher {
         return status(claim, users, devices);
     }
 
-    /** Reduces the claim's consumers to the given list, and optionally deallocates its devices. */
+    /**
+     * Replaces the claim's consumers with the given ones, and optionally deallocates its devices.
+     */
     public ResourceClaim release(
             ResourceClaim claim, List<ResourceClaimConsumerReference> users, boolean deallocate) {
         return status(claim, users, deallocate ? ",\"allocation\":null,\"devices\":null" : "");

@@ -3,11 +3,11 @@ package dev.kaptan.client.election;
 import java.time.Duration;
 
 /**
- * The candidate and the timing of a leader election.
+ * The settings of a leader election.
  *
- * @param namespace of the Lease
- * @param name of the Lease
- * @param identity of this process; unique among the candidates
+ * @param namespace the namespace of the Lease
+ * @param name the name of the Lease
+ * @param identity the name of this process, unique among the candidates
  * @param leaseDuration how long candidates wait after the leader's last renewal
  * @param renewDeadline how long the leader tries to renew before it gives up
  * @param renewInterval how often the leader renews
@@ -28,9 +28,9 @@ public record LeaderElectionSettings(
     }
 
     /**
-     * Uses upstream's 15 s lease duration, 10 s renew deadline and 2 s retry period. The leader
-     * renews only every 5 s, which leaves two retries within the deadline and avoids most writes in
-     * an idle cluster.
+     * Creates settings with upstream's 15 s lease duration, 10 s renew deadline and 2 s retry
+     * period. The leader renews only every 5 s to reduce writes, which still leaves time for two
+     * retries before the deadline.
      */
     public static LeaderElectionSettings upstream(String namespace, String name, String identity) {
         return new LeaderElectionSettings(

@@ -14,8 +14,7 @@ import java.time.InstantSource;
  * Elects one leader among several processes. {@link #run} blocks for as long as this process is a
  * candidate.
  *
- * <p>The listener is called on the elector's thread, so a new term never starts before the end of
- * the previous one has been handled.
+ * <p>The listener is called on the elector's thread, so its callbacks never overlap.
  */
 public final class LeaderElector implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElector.class);
@@ -25,14 +24,15 @@ public final class LeaderElector implements Runnable {
         /** Called when this process becomes the leader. */
         void started();
 
-        /** Called when this process loses leadership; it must stop writing. */
+        /**
+         * Called when this process loses leadership. The process must stop its leader-only work.
+         */
         void stopped();
     }
 
     /** Sleeps between attempts; injected so that tests need not wait. */
     @FunctionalInterface
     public interface Sleeper {
-        /** Returns after the duration. */
         void sleep(Duration duration) throws InterruptedException;
     }
 

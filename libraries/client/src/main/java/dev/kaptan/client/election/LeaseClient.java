@@ -10,7 +10,7 @@ public interface LeaseClient {
     /** Returns the Lease, or null if it does not exist. */
     @Nullable Lease get();
 
-    /** Creates the Lease; fails if another candidate was faster. */
+    /** Creates the Lease; fails if another candidate has already created it. */
     Lease create(Lease lease);
 
     /** Replaces the Lease; fails if its resourceVersion is stale. */

@@ -29,7 +29,7 @@ final class LeaseElectionState {
     }
 
     /**
-     * Returns whether this candidate may write the Lease that it has just read.
+     * Returns whether this candidate may acquire or renew the given Lease.
      *
      * @param now the time on a monotonic clock
      */
@@ -51,7 +51,7 @@ final class LeaseElectionState {
     /** Returns the Lease to write in order to acquire or renew leadership. */
     Lease acquiredOrRenewed(@Nullable Lease current, Instant now) {
         boolean renewal = current != null && isHeldBySelf(current);
-        // Wraps to zero on overflow, because the API rejects negative values.
+        // Wrap the transition count to zero on overflow, because the API rejects negative values.
         int transitions =
                 current == null ? 0 : Math.max(0, transitions(current) + (renewal ? 0 : 1));
         var acquired = renewal && current != null ? spec(current).getAcquireTime() : at(now);

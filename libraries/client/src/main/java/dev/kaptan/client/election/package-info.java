@@ -1,4 +1,4 @@
-/** Lease-based leader election. The leader's work is run elsewhere. */
+/** Lease-based leader election. Callers start and stop the leader's work through a listener. */
 @NullMarked
 package dev.kaptan.client.election;
 

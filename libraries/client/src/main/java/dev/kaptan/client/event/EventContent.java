@@ -8,10 +8,10 @@ import java.util.Objects;
  * A user-facing event about an object.
  *
  * @param source the reporting component, such as {@code kubelet}
- * @param regarding the object
- * @param type of the event
+ * @param regarding the object that the event is about
+ * @param type Normal or Warning
  * @param reason one CamelCase word, such as {@code SuccessfulCreate}
- * @param message a sentence
+ * @param message a human-readable description
  */
 record EventContent(
         String source, ObjectReference regarding, EventType type, String reason, String message) {
@@ -26,10 +26,7 @@ record EventContent(
                         : message.substring(0, MAX_MESSAGE_LENGTH - 3) + "...";
     }
 
-    /**
-     * Returns the aggregate of events that differ only in their message, carrying the latest
-     * message.
-     */
+    /** Returns a copy whose message marks it as an aggregate of similar events. */
     EventContent combined() {
         return new EventContent(
                 source, regarding, type, reason, "(combined from similar events): " + message);

@@ -14,9 +14,9 @@ import java.util.Set;
 
 /**
  * Classifies an event as new, repeated or rate-limited, following client-go's {@code tools/record}.
- * A source may emit a burst of 25 events per object, then one every five minutes. Events that
- * differ only in their message are aggregated into one Event from the tenth onwards, until ten
- * minutes pass without any.
+ * A source may emit a burst of 25 events per object, then one every five minutes. Once ten events
+ * differ only in their message, they are aggregated into one Event. Aggregation ends after ten
+ * minutes without such an event.
  */
 final class EventCorrelator {
     private static final int BURST = 25;
@@ -31,14 +31,16 @@ final class EventCorrelator {
 
     /** What to do with an event. */
     sealed interface CorrelationResult {
-        /** Create the Event, then pass its name to {@link #created}. */
+        /**
+         * The event is new. The caller creates an Event and passes its name to {@link #created}.
+         */
         record NewEvent(EventContent event, RecordedSeries series) implements CorrelationResult {}
 
-        /** Update the existing Event. */
+        /** The event is a repeat. The caller updates the existing Event. */
         record RepeatedEvent(EventContent event, String name, RecordedSeries series)
                 implements CorrelationResult {}
 
-        /** Drop the event, because its object has exceeded the rate limit. */
+        /** The event exceeds its object's rate limit. The caller drops it. */
         record RateLimited() implements CorrelationResult {}
     }
 
@@ -73,7 +75,7 @@ final class EventCorrelator {
                 : new CorrelationResult.RepeatedEvent(recorded, observed.name, observed);
     }
 
-    /** Remembers the name that an event was created under. */
+    /** Records the name of the Event that was created for a series. */
     void created(RecordedSeries recorded, String name) {
         series.put(
                 recorded.key,

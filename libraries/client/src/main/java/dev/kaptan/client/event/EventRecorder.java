@@ -23,9 +23,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writes Events on a background thread. Callers never block or see an error: events that overflow
+ * Writes Events on a background thread. Callers never block or see an error. Events that overflow
  * the queue or that the server rejects are dropped and counted in {@code events.dropped}. The queue
- * is larger than client-go's 1,000, which a Deployment of 2,000 Pods would overflow.
+ * holds more than client-go's 1,000 events, so that a Deployment of 2,000 Pods does not overflow
+ * it.
  */
 public final class EventRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
@@ -65,7 +66,6 @@ public final class EventRecorder implements AutoCloseable {
         this.writer = BlockingIoThreads.builder().name(component + "-events").start(this::write);
     }
 
-    /** An event and the sink to write it to. */
     private record QueuedEvent(EventContent event, EventSink sink) {}
 
     private EventRecorder(EventRecorder shared, String component, EventSink sink) {
@@ -82,16 +82,16 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /**
-     * Returns a recorder for another source that shares this recorder's thread; closing one closes
-     * both.
+     * Returns a recorder with a different event source. It shares this recorder's thread, so
+     * closing either one closes both.
      */
     public EventRecorder withSource(String source) {
         return withSource(source, sink);
     }
 
     /**
-     * Returns a recorder for another source with its own sink, for a subcomponent that writes as a
-     * separate user.
+     * Returns a recorder with a different event source and sink, for a subcomponent with its own
+     * credentials.
      */
     public EventRecorder withSource(String source, EventSink own) {
         return new EventRecorder(this, source, own);
@@ -107,7 +107,9 @@ public final class EventRecorder implements AutoCloseable {
         record(ObjectReferences.to(object), EventType.WARNING, reason, message);
     }
 
-    /** Records an event for a reference, such as one with the {@code fieldPath} of a container. */
+    /**
+     * Records an event for an object reference, which may name a container in {@code fieldPath}.
+     */
     public void record(ObjectReference regarding, EventType type, String reason, String message) {
         var event = new EventContent(component, regarding, type, reason, message);
         if (queue.offer(new QueuedEvent(event, sink))) {

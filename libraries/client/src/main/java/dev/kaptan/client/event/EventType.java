@@ -2,9 +2,9 @@ package dev.kaptan.client.event;
 
 /** The type of an Event: Normal, or Warning if it needs attention. */
 public enum EventType {
-    /** Information. */
+    /** An informational event. */
     NORMAL("Normal"),
-    /** Something may be wrong. */
+    /** An event that may need attention. */
     WARNING("Warning");
 
     private final String wire;

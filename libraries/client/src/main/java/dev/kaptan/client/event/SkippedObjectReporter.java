@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 
 /**
- * Reports skipped objects once in the log, as Events on the object, and in the metric {@code
+ * Reports skipped objects in the log, as Events on the object, and in the metric {@code
  * informer.skipped.objects}.
  */
 public final class SkippedObjectReporter implements SkippedObjectListener {

@@ -22,7 +22,7 @@ public final class GatewayApiInformers {
     private final Informer<Gateway> gateways;
     private final Informer<HTTPRoute> routes;
 
-    /** Uses v1beta1, which every Gateway API release serves. */
+    /** Watches ReferenceGrants as v1beta1, which every Gateway API release serves. */
     private final Informer<ReferenceGrant> grants;
 
     private final Informer<Namespace> namespaces;

@@ -1,7 +1,7 @@
 package dev.kaptan.client.gateway;
 
 /**
- * The reason why part of a Gateway or route is not served.
+ * The reason why part of a Gateway or route is rejected or cannot be resolved.
  *
  * @param reason the API's condition reason, such as {@code RefNotPermitted}
  * @param message the explanation for the user

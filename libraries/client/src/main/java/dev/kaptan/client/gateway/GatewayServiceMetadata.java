@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Names and labels the Service that provides a Gateway's address. The controller creates the
- * Service, and nodes serve only Gateways that have one.
+ * Defines the name and labels of the Service that provides a Gateway's address. The Gateway
+ * controller creates this Service. Nodes ignore Gateways that have none.
  */
 public final class GatewayServiceMetadata {
 
@@ -26,8 +26,8 @@ public final class GatewayServiceMetadata {
     private GatewayServiceMetadata() {}
 
     /**
-     * Returns the key of the Gateway's Service. Hashes Gateway names that are too long for a
-     * Service or contain dots.
+     * Returns the key of the Gateway's Service. The Gateway's name is hashed if it contains dots or
+     * is too long for a Service name.
      */
     public static ObjectKey keyOf(Gateway gateway) {
         var name = gateway.getMetadata().getName();

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class HostnameMatcher {
 
-    /** Matches every host. */
+    /** The pattern that matches every hostname. */
     public static final String ANY = "";
 
     /** The maximum length of a DNS name (RFC 1035). */
@@ -20,9 +20,9 @@ public final class HostnameMatcher {
     private HostnameMatcher() {}
 
     /**
-     * Returns the exact and wildcard names that match a host, most specific first.
+     * Returns the exact and wildcard patterns that match a host, most specific first.
      *
-     * @param host in lower case
+     * @param host the hostname, in lower case
      */
     public static List<String> patternsMatching(String host) {
         if (host.length() > MAX_LENGTH) {
@@ -39,10 +39,10 @@ public final class HostnameMatcher {
     }
 
     /**
-     * Returns the hostnames that match both a listener and a route, which may be none.
+     * Returns the intersection of a listener's hostname and a route's hostnames.
      *
-     * @param listener null for all hosts
-     * @param route empty for all hosts
+     * @param listener the listener's hostname; null for all hosts
+     * @param route the route's hostnames; empty for all hosts
      */
     static List<String> intersect(@Nullable String listener, List<String> route) {
         var all = listener == null || listener.isEmpty() ? ANY : listener;
@@ -56,7 +56,7 @@ public final class HostnameMatcher {
                 .toList();
     }
 
-    /** Returns whether some host matches both names. */
+    /** Returns whether at least one host matches both hostname patterns. */
     static boolean overlap(String one, String other) {
         return covers(one, other) || covers(other, one);
     }

@@ -15,7 +15,8 @@ import java.util.Set;
  * A backend Service of a route rule.
  *
  * @param port the Service port
- * @param problem why the backend is unusable; its share of the requests gets an error response
+ * @param problem why the backend is unusable, or null; requests routed to an unusable backend get
+ *     an error response
  */
 public record ResolvedBackend(
         HTTPBackendRef reference, ObjectKey service, int port, @Nullable GatewayProblem problem) {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * A Gateway and its evaluated listeners.
+ * A Gateway and the validation results of its listeners.
  *
- * @param rejection why the Gateway as a whole is not accepted
+ * @param rejection why the Gateway as a whole is not accepted, or null if it is
  */
 public record ResolvedGateway(
         Gateway gateway, @Nullable GatewayProblem rejection, List<ResolvedListener> listeners) {
@@ -34,7 +34,7 @@ public record ResolvedGateway(
                         .toList());
     }
 
-    /** Returns the listeners that serve requests. */
+    /** Returns the valid listeners, or none if the Gateway is not accepted. */
     public List<ResolvedListener> served() {
         return rejection == null
                 ? listeners.stream().filter(ResolvedListener::isServed).toList()

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * An evaluated listener of a Gateway.
+ * A Gateway listener and its validation results.
  *
- * @param secure whether it uses TLS
+ * @param secure whether the listener uses TLS
  * @param conflict its conflict with another listener on the same port
  * @param rejection why it is not accepted
  * @param unresolved why one of its references cannot be resolved
@@ -54,7 +54,7 @@ public record ResolvedListener(
                 secure && unresolved == null ? secret : null);
     }
 
-    /** Returns the listener's hostname in the format of {@link HostnameMatcher}. */
+    /** Returns the listener's hostname, or {@link HostnameMatcher#ANY} if it has none. */
     public String host() {
         return requireNonNullElse(listener.getHostname(), HostnameMatcher.ANY);
     }
@@ -67,7 +67,7 @@ public record ResolvedListener(
                 && HostnameMatcher.overlap(host(), other.host());
     }
 
-    /** Returns whether the listener serves requests once its certificate is available. */
+    /** Returns whether the listener is valid. Does not check that its certificate Secret exists. */
     public boolean isServed() {
         return conflict == null && rejection == null && (!secure || certificate != null);
     }

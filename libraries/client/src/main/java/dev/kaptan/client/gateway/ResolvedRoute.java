@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The evaluated rules of an HTTPRoute, independent of its Gateways.
+ * An HTTPRoute and the validation results of its rules, independent of any Gateway.
  *
  * @param ignored fields that have no effect, such as {@code rules[0].retry}
  */

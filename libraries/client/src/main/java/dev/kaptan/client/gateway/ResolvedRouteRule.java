@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * An evaluated HTTPRoute rule.
+ * An HTTPRoute rule and its resolved backends.
  *
- * @param problem why the rule cannot be served; matching requests get an error response
+ * @param problem why the rule is invalid, or null; requests that match an invalid rule get an error
+ *     response
  */
 public record ResolvedRouteRule(
         HTTPRouteRule rule, @Nullable GatewayProblem problem, List<ResolvedBackend> backends) {

@@ -27,7 +27,7 @@ public sealed interface RouteAttachment {
     /**
      * The hostnames for which a listener accepts a route.
      *
-     * @param names in the format of {@link HostnameMatcher}
+     * @param names exact or wildcard hostnames, or {@link HostnameMatcher#ANY}
      */
     record ListenerHostnames(ResolvedListener listener, List<String> names) {
         public ListenerHostnames {
@@ -35,7 +35,7 @@ public sealed interface RouteAttachment {
         }
     }
 
-    /** Returns the Gateway that a parent reference names, or null for another kind. */
+    /** Returns the key of the referenced Gateway, or null if the parent is not a Gateway. */
     static @Nullable ObjectKey gatewayOf(HTTPRoute route, ParentReference parent) {
         boolean gateway =
                 requireNonNullElse(parent.getGroup(), GatewayReferenceResolver.GROUP)
@@ -50,9 +50,9 @@ public sealed interface RouteAttachment {
     }
 
     /**
-     * Evaluates one parent reference of a route.
+     * Determines which listeners of a Gateway accept a route.
      *
-     * @param parent the reference to the Gateway
+     * @param parent the route's reference to the Gateway
      */
     static RouteAttachment of(
             HTTPRoute route,

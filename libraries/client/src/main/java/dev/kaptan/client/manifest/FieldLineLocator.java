@@ -10,9 +10,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/**
- * Finds the line of a field by its path as the API server writes it: {@code spec.ports[0].port}.
- */
+/** Finds the line number of a manifest field, given a path such as {@code spec.ports[0].port}. */
 final class FieldLineLocator {
     private static final Pattern STEP = Pattern.compile("\\[([^\\]]+)\\]|([^.\\[\\]]+)");
 
@@ -53,6 +51,8 @@ final class FieldLineLocator {
     }
 
     /**
+     * Returns the list item that a path step selects, or null if there is none.
+     *
      * @param step an index, or list keys in server-side apply notation: {@code
      *     port=80,protocol="TCP"}
      */
@@ -66,8 +66,8 @@ final class FieldLineLocator {
     }
 
     /**
-     * Returns whether a list item matches all keys. A key omitted in the file is assumed to match
-     * by its default value.
+     * Returns whether a list item matches all keys. A key that the manifest omits counts as a
+     * match, because the server may have defaulted it.
      */
     private static boolean has(Node item, String... keys) {
         return item instanceof MappingNode mapping

@@ -38,7 +38,7 @@ public final class ManifestObject {
         return object;
     }
 
-    /** Returns an exception for an error detected without contacting the server. */
+    /** Returns an exception for a field that failed client-side validation. */
     public ManifestException invalidField(String field, String message) {
         return new ManifestException(location(field) + message);
     }
@@ -77,7 +77,7 @@ public final class ManifestObject {
                 : String.valueOf(rejection.getMessage());
     }
 
-    /** Whether the server does not serve the object's kind. */
+    /** Returns whether the request failed because the server does not know the object's kind. */
     private static boolean isUnknownKind(KubernetesClientException rejection) {
         var message = String.valueOf(rejection.getMessage());
         return NO_SUCH_KIND.stream().anyMatch(message::startsWith);

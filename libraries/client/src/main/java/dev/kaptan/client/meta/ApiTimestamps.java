@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** Formats and parses the API's two timestamp formats, and adds API durations to them. */
+/** Formats and parses {@code metav1.Time} and {@code metav1.MicroTime} timestamps. */
 public final class ApiTimestamps {
 
     private static final long THOUSAND_YEARS = 31_556_952_000L;
@@ -18,12 +18,14 @@ public final class ApiTimestamps {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** Adds seconds to a time, capped at 1,000 years because the API accepts any number. */
+    /**
+     * Adds seconds to a time. Adds at most 1,000 years, so that huge API values do not overflow.
+     */
     public static Instant plusSecondsCapped(Instant time, long seconds) {
         return time.plusSeconds(Math.min(seconds, THOUSAND_YEARS));
     }
 
-    /** Parses either format; returns null for null or empty input. */
+    /** Parses an RFC 3339 timestamp; returns null for null or empty input. */
     public static @Nullable Instant parse(@Nullable String time) {
         return time == null || time.isEmpty()
                 ? null

@@ -17,8 +17,8 @@ public final class FailureMessage {
     private FailureMessage() {}
 
     /**
-     * Returns the server's message if it rejected the request, otherwise the exception's message.
-     * If fabric8's message is generic, returns that of the underlying cause.
+     * Returns the server's message for a rejected request, the root cause's message for an I/O
+     * failure in fabric8, and otherwise the exception's own message.
      */
     public static String of(Throwable failure) {
         var root = failure;

@@ -27,10 +27,7 @@ public final class LabelSelectors {
                         .allMatch(requirement -> matches(requirement, present));
     }
 
-    /**
-     * Returns whether the labels contain all pairs. Services and older kinds use this form of
-     * selector.
-     */
+    /** Returns whether the labels match a map-style selector, such as that of a Service. */
     public static boolean matchesAll(
             @Nullable Map<String, String> desired, @Nullable Map<String, String> labels) {
         if (desired == null || desired.isEmpty()) {
@@ -39,7 +36,7 @@ public final class LabelSelectors {
         return labels != null && labels.entrySet().containsAll(desired.entrySet());
     }
 
-    /** Whether a selector would select everything. */
+    /** Returns whether the selector is empty and therefore selects everything. */
     public static boolean isEmpty(LabelSelector selector) {
         return (selector.getMatchLabels() == null || selector.getMatchLabels().isEmpty())
                 && selector.getMatchExpressions().isEmpty();

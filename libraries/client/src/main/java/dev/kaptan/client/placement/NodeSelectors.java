@@ -18,7 +18,9 @@ import java.util.Map;
 public final class NodeSelectors {
     private NodeSelectors() {}
 
-    /** Checks {@code nodeSelector} and the required node affinity. */
+    /**
+     * Returns whether the Node satisfies the Pod's {@code nodeSelector} and required node affinity.
+     */
     public static boolean match(PodSpec pod, Node node) {
         var given = node.getMetadata().getLabels();
         Map<String, String> labels = given == null ? Map.of() : given;

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Computes a Pod's effective requests (KEP-753): the Pod overhead plus the peak request, either of
- * all containers and sidecars or of one init container and the sidecars started before it.
+ * Computes a Pod's effective requests (KEP-753): the Pod overhead plus the higher of two sums. One
+ * covers all containers and sidecars. The other covers the most demanding init container and the
+ * sidecars that start before it.
  */
 public final class PodRequests {
 
@@ -33,7 +34,10 @@ public final class PodRequests {
         return total(spec, PodRequests::ofContainer);
     }
 
-    /** Like {@link #effective}, but with default requests for containers that declare none. */
+    /**
+     * Like {@link #effective}, but assumes default CPU and memory requests for containers that
+     * declare none.
+     */
     public static ComputeResourceAmounts nonZero(PodSpec spec) {
         return total(spec, PodRequests::nonZeroOfContainer);
     }
@@ -53,7 +57,7 @@ public final class PodRequests {
         return larger.plus(ResourceLists.resources(spec.getOverhead()));
     }
 
-    /** Pod-level requests override the sum of the container requests (KEP-2837). */
+    /** Replaces the summed container requests with the Pod-level requests, if set (KEP-2837). */
     private static ComputeResourceAmounts withPodLevel(
             ComputeResourceAmounts summed, PodSpec spec) {
         if (spec.getResources() == null) {

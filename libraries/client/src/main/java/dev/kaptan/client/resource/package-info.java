@@ -1,4 +1,4 @@
-/** Computes the requests and the QoS class of fabric8's Pods. */
+/** Computes the resource requests and the QoS class of Pods. */
 @NullMarked
 package dev.kaptan.client.resource;
 

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The token of one ServiceAccount. As upstream, it is renewed in the last 20% of its lifetime. */
+/** The token of one ServiceAccount. Like upstream, renews it after 80% of its lifetime. */
 final class RenewingServiceAccountToken {
     private static final Logger LOG = LoggerFactory.getLogger(RenewingServiceAccountToken.class);
     private static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
@@ -99,8 +99,8 @@ final class RenewingServiceAccountToken {
     private String issueNew() {
         var now = clock.instant();
         var response = request();
-        // Uses the granted lifetime, which may be shorter, and not the expiry time, because the
-        // server's clock may differ.
+        // Use the granted lifetime, which may be shorter than requested. The expiry timestamp is
+        // unreliable because the server's clock may differ.
         var granted = response.getSpec().getExpirationSeconds();
         var lifetime = granted == null ? TOKEN_LIFETIME : Duration.ofSeconds(granted);
         var token = response.getStatus().getToken();

@@ -26,12 +26,12 @@ public final class ServiceAccountClients implements AutoCloseable {
     }
 
     /**
-     * Creates clients that use tokens over HTTPS. Over plain HTTP, as in tests, they impersonate
-     * the accounts, which need not exist.
+     * Creates the ServiceAccount clients. Over HTTPS they authenticate with tokens. Over plain
+     * HTTP, as in tests, they use impersonation, and the ServiceAccounts need not exist.
      *
-     * @param component the client that creates the accounts and requests their tokens; the caller
-     *     still owns it
-     * @param namespace the namespace of the accounts
+     * @param component the client that creates the ServiceAccounts and requests their tokens; the
+     *     caller must close it
+     * @param namespace the namespace of the ServiceAccounts
      */
     public static ServiceAccountClients open(
             KubernetesClient component, String namespace, InstantSource clock) {
@@ -42,8 +42,8 @@ public final class ServiceAccountClients implements AutoCloseable {
     }
 
     /**
-     * Creates clients that use tokens. A client's first request creates its ServiceAccount if
-     * missing and requests a token.
+     * Creates clients that authenticate with tokens. On first use, a client creates its
+     * ServiceAccount if necessary and requests a token.
      */
     public static ServiceAccountClients withTokens(
             KubernetesClient component, String namespace, InstantSource clock) {

@@ -22,7 +22,7 @@ final class ServiceAccountTokenInterceptor implements Interceptor {
     private final String agentPrefix;
 
     /**
-     * @param agent the component's User-Agent; as upstream, the account's user name is appended
+     * @param agent the component's User-Agent, to which the ServiceAccount's user name is appended
      */
     ServiceAccountTokenInterceptor(
             ServiceAccountTokenCache tokens, String namespace, String agent) {
@@ -51,8 +51,8 @@ final class ServiceAccountTokenInterceptor implements Interceptor {
                     headers.setHeader(AUTHORIZATION, BEARER + token);
                     return true;
                 },
-                // Renew on another thread: the token response may need the current connection
-                // thread.
+                // Renew on another thread, because this one may be needed to read the token
+                // response.
                 renewal -> BlockingIoThreads.builder().name("account-token").start(renewal));
     }
 

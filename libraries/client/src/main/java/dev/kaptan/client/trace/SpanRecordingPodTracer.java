@@ -8,8 +8,8 @@ import io.micrometer.tracing.Tracer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records operations on Pods as spans. The API server writes the root span, using the same IDs that
- * this class derives.
+ * Records operations on Pods as spans. The API server writes each Pod's root span; both sides
+ * derive its IDs from the Pod's UID.
  */
 final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
 
@@ -53,8 +53,8 @@ final class SpanRecordingPodTracer implements PodTracer, AutoCloseable {
     }
 
     /**
-     * Derives the root span's context from a Pod UID; null if the UID has another format, as a
-     * static Pod's may.
+     * Derives the root span's context from a Pod UID. Returns null unless the UID has 32 characters
+     * besides hyphens.
      */
     private @Nullable TraceContext rootContext(String uid) {
         String trace = uid.replace("-", "");

@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Exports traces to the collector set in Spring Boot's endpoint property. Spring Boot's own
- * auto-configuration would load the tracing library in every process that has it on the class path.
+ * Exports traces to the collector set in Spring Boot's OTLP endpoint property. Replaces Spring
+ * Boot's auto-configuration, which would load the tracing library even when tracing is disabled.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(TracingConfiguration.ENDPOINT)

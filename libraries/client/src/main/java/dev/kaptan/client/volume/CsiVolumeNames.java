@@ -8,7 +8,7 @@ import dev.kaptan.service.Sha256;
  */
 public final class CsiVolumeNames {
 
-    /** Node annotation: a controller attaches the Node's volumes, not the kubelet. */
+    /** The Node annotation that makes the attach/detach controller attach the Node's volumes. */
     public static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
 
     private CsiVolumeNames() {}

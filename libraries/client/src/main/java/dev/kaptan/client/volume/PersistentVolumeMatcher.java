@@ -91,8 +91,8 @@ public final class PersistentVolumeMatcher {
     }
 
     /**
-     * Returns upstream's message for why the volume named by a claim cannot be bound to it, or null
-     * if it can.
+     * Checks the volume that a claim requests by name. Returns upstream's error message, or null if
+     * the two can be bound.
      */
     public static @Nullable String mismatch(PersistentVolume volume, PersistentVolumeClaim claim) {
         if (OwnerReferences.isTerminating(volume)) {
@@ -111,7 +111,7 @@ public final class PersistentVolumeMatcher {
         return hasModes(volume, claim) ? null : "incompatible accessMode";
     }
 
-    /** Returns whether the volume's {@code claimRef} refers to this claim, even if only by name. */
+    /** Returns whether the volume's {@code claimRef} refers to the claim. The UID may be unset. */
     public static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         var holder = volume.getSpec().getClaimRef();
         var meta = claim.getMetadata();

@@ -6,25 +6,25 @@ package dev.kaptan.client.volume;
  */
 public final class StorageAnnotations {
 
-    /** On a claim: binding has completed, and the claim is never bound to another volume. */
+    /** Marks a claim whose binding is complete. Such a claim is never bound to another volume. */
     public static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
-    /** On a claim or volume: bound by the PersistentVolume controller, not by a user. */
+    /** Marks a claim or volume that the PersistentVolume controller bound, rather than a user. */
     public static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
-    /** On a volume: the provisioner that created it and is responsible for deleting it. */
+    /** Names the provisioner that created a volume and is responsible for deleting it. */
     public static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
 
-    /** On a claim: the provisioner that should create its volume. */
+    /** Names the provisioner that should create a claim's volume. */
     public static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
-    /** {@link #PROVISIONER} for older provisioners. */
+    /** The beta form of {@link #PROVISIONER}, which older provisioners read. */
     public static final String BETA_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
 
-    /** On a claim: the Node that the scheduler chose for its first Pod. */
+    /** Names the Node that the scheduler chose for a claim's first Pod. */
     public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
-    /** On a StorageClass: marks it as the default for claims without a class. */
+    /** Marks the default StorageClass, used for claims that specify none. */
     public static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
 
     static final String BETA_CLASS = "volume.beta.kubernetes.io/storage-class";

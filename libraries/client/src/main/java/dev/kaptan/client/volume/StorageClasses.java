@@ -14,7 +14,7 @@ import java.util.Map;
 /** Resolves the StorageClass of PersistentVolumeClaims and PersistentVolumes. */
 public final class StorageClasses {
 
-    /** As upstream, prefers the newest class and breaks ties by name. */
+    /** Orders default StorageClasses as upstream does: newest first, then by name. */
     private static final Comparator<StorageClass> PREFERRED =
             Comparator.comparing((StorageClass each) -> each.getMetadata().getCreationTimestamp())
                     .reversed()
@@ -49,7 +49,7 @@ public final class StorageClasses {
                 && "WaitForFirstConsumer".equals(storageClass.getVolumeBindingMode());
     }
 
-    /** An annotation of an object, or null. */
+    /** Returns the value of an annotation, or null if the object does not have it. */
     public static @Nullable String annotation(HasMetadata object, String name) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(name);

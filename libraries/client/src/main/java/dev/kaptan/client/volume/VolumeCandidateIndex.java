@@ -41,7 +41,7 @@ public final class VolumeCandidateIndex {
         return "claim " + claim;
     }
 
-    /** The volumes whose {@code claimRef} names the claim. */
+    /** Returns the volumes whose {@code claimRef} names the claim. */
     public List<PersistentVolume> reservedFor(ObjectKey claim) {
         return volumes.byIndex(INDEX_NAME, claimKey(claim));
     }

@@ -106,8 +106,8 @@ public final class Controller<K> implements AutoCloseable {
     }
 
     /**
-     * Returns whether the failure is routine: a conflict or not-found error from a stale cache, or
-     * a terminating namespace.
+     * Returns whether the failure is routine: a Conflict or NotFound error caused by a stale cache,
+     * or a rejection because the namespace is terminating.
      */
     private static boolean isExpected(Throwable failure) {
         return failure instanceof KubernetesClientException response

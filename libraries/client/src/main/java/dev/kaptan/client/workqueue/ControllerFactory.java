@@ -43,7 +43,7 @@ public final class ControllerFactory implements AutoCloseable {
         return new Controller<>(name, workers, queue, reconciler, metrics);
     }
 
-    /** Returns the timer's clock, which measures durations and not the time of day. */
+    /** Returns the monotonic clock of the work queues. It does not track the time of day. */
     public InstantSource monotonicClock() {
         return clock;
     }
@@ -57,7 +57,7 @@ public final class ControllerFactory implements AutoCloseable {
         return delayer;
     }
 
-    /** Stops the timers. Controllers must be closed by their owners. */
+    /** Stops the timer thread. Does not close the controllers. */
     @Override
     public void close() {
         stop.run();

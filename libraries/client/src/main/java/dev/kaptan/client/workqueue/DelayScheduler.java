@@ -18,14 +18,14 @@ public interface DelayScheduler {
     static DelayScheduler over(ScheduledExecutorService executor) {
         return (delay, task) -> {
             if (!executor.isShutdown()) {
-                // Saturates at 292 years instead of overflowing.
+                // The conversion saturates at 292 years instead of overflowing.
                 long nanos = TimeUnit.NANOSECONDS.convert(delay);
                 executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
             }
         };
     }
 
-    /** Creates a single thread for all timers of a component. It sleeps while none is due. */
+    /** Creates the single-threaded executor that runs all timers of a component. */
     static ScheduledExecutorService timerThread(String name) {
         var executor =
                 new ScheduledThreadPoolExecutor(

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The result of a reconciliation that did not throw. */
 public sealed interface ReconcileResult {
-    /** Nothing is left to do until something changes. */
+    /** The key is reconciled and is not requeued. */
     record Done() implements ReconcileResult {}
 
     /** Requeue the key after a delay, even if nothing changes. */
@@ -13,7 +13,7 @@ public sealed interface ReconcileResult {
     /** Retry after the key's backoff, without logging. */
     record Retry() implements ReconcileResult {}
 
-    /** Nothing is left to do until something changes. */
+    /** Returns the result for a key that is reconciled and need not be requeued. */
     static ReconcileResult done() {
         return new Done();
     }

@@ -63,7 +63,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** Adds a key after a delay. If it is scheduled several times, the earliest time wins. */
+    /** Adds a key after a delay. If the key is already scheduled, the earlier time applies. */
     public void addAfter(K key, Duration delay) {
         if (delay.isNegative() || delay.isZero()) {
             add(key);
@@ -98,7 +98,7 @@ public final class WorkQueue<K> {
         }
     }
 
-    /** How often the key was retried since it was last forgotten. */
+    /** Returns the number of retries of the key since the last {@link #forget}. */
     public int retries(K key) {
         lock.lock();
         try {
@@ -185,7 +185,7 @@ public final class WorkQueue<K> {
     private void onDelayElapsed(K key, Instant at) {
         lock.lock();
         try {
-            // Ignores a timer that an earlier one for the same key has superseded.
+            // Ignore this timer if the key was rescheduled for an earlier time.
             if (!delayed.remove(key, at)) {
                 return;
             }

@@ -28,7 +28,7 @@ public final class WorkQueueMetrics {
     private final Timer worked;
 
     /**
-     * @param queue becomes the tag {@code name}
+     * @param queue the queue's name, used as the {@code name} label
      */
     public WorkQueueMetrics(MeterRegistry registry, String queue) {
         var tags = Tags.of("name", queue);

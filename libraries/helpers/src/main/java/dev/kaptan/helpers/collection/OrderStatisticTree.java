@@ -71,7 +71,10 @@ public final class OrderStatisticTree<K, V> {
         return changed == root ? this : new OrderStatisticTree<>(order, changed);
     }
 
-    /** Counts the keys from {@code from} (inclusive) to {@code to} (exclusive; null: no end). */
+    /**
+     * Counts the keys from {@code from} (inclusive) to {@code to} (exclusive, or null for no
+     * limit).
+     */
     public int count(K from, @Nullable K to) {
         return Math.max(0, (to == null ? size() : rank(to)) - rank(from));
     }
@@ -84,8 +87,8 @@ public final class OrderStatisticTree<K, V> {
     }
 
     /**
-     * Visits values in key order, from {@code from} (inclusive) to {@code to} (exclusive; null: no
-     * end), until the visitor returns false.
+     * Visits values in key order, from {@code from} (inclusive) to {@code to} (exclusive, or null
+     * for no limit), until the visitor returns false.
      */
     public void visit(K from, @Nullable K to, Predicate<V> visitor) {
         visit(root, from, to, visitor);

@@ -22,7 +22,9 @@ record CronExpression(
         CronField weekdays,
         ZoneId zone)
         implements CronSchedule {
-    /** Limits the search for dates that never occur, such as February 30, as upstream does. */
+    /**
+     * Ends the search for a date that never occurs, such as February 30. Same limit as upstream.
+     */
     private static final int SEARCH_LIMIT_YEARS = 5;
 
     private static final List<String> MONTHS =
@@ -99,8 +101,8 @@ record CronExpression(
 
     @Override
     public @Nullable Instant last(Instant start, Instant now) {
-        // Doubles the lookback each time, so that a long outage does not require iterating over all
-        // missed runs.
+        // Search a window that doubles each time, to avoid iterating over every run missed during a
+        // long outage.
         for (var back = Duration.ofMinutes(1); ; back = back.multipliedBy(2)) {
             var from = now.minus(back);
             boolean whole = !from.isAfter(start);

@@ -6,8 +6,8 @@ import java.util.Locale;
 /**
  * One field of a cron expression.
  *
- * @param bits the matching values
- * @param any whether the field is unrestricted, as {@code *} is and {@code *}{@code /2} is not
+ * @param bits a bit set of the matching values
+ * @param any whether the field is unrestricted: true for {@code *}, false for {@code *}{@code /2}
  */
 record CronField(long bits, boolean any) {
 

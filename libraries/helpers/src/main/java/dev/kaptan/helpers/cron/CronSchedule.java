@@ -19,9 +19,9 @@ public interface CronSchedule {
     @Nullable Instant last(Instant start, Instant now);
 
     /**
-     * Parses an expression; {@code CRON_TZ=} in it overrides the zone.
+     * Parses a cron expression. A {@code CRON_TZ=} prefix overrides the given time zone.
      *
-     * @throws IllegalArgumentException with upstream's message, if it is invalid
+     * @throws IllegalArgumentException with upstream's message if the expression is invalid
      */
     static CronSchedule parse(String expression, ZoneId zone) {
         if (expression.startsWith("TZ=") || expression.startsWith("CRON_TZ=")) {

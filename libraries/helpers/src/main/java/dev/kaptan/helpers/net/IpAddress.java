@@ -155,12 +155,12 @@ public final class IpAddress {
                 && startsWith(new IpAddress(new byte[2 * GROUPS]), 80);
     }
 
-    /** Returns the IPv4 address that this one maps, or else this address. */
+    /** Converts an IPv4-mapped IPv6 address to IPv4. Returns any other address unchanged. */
     public IpAddress unmapped() {
         return isIpv4Mapped() ? new IpAddress(Arrays.copyOfRange(bytes, 12, 16)) : this;
     }
 
-    /** Converts to the JDK's type, which unmaps an IPv4-mapped address. */
+    /** Converts to an {@link InetAddress}. An IPv4-mapped IPv6 address becomes an IPv4 address. */
     public InetAddress toInetAddress() {
         try {
             return InetAddress.getByAddress(bytes);
@@ -169,7 +169,9 @@ public final class IpAddress {
         }
     }
 
-    /** Returns whether the leading bits equal those of another address of the same family. */
+    /**
+     * Returns whether both addresses have the same family and the same first {@code prefix} bits.
+     */
     boolean startsWith(IpAddress other, int prefix) {
         return bytes.length == other.bytes.length
                 && Arrays.equals(masked(prefix).bytes, other.masked(prefix).bytes);

@@ -1,6 +1,6 @@
 package dev.kaptan.helpers.net;
 
-/** An IPv4 address; {@code bits} in network order. */
+/** An IPv4 address. The first octet is the most significant byte of {@code bits}. */
 public record Ipv4Address(int bits) {
 
     /**

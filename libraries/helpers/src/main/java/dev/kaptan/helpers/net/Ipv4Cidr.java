@@ -30,9 +30,9 @@ public record Ipv4Cidr(Ipv4Address first, int prefix) {
     }
 
     /**
-     * Returns a range that can be assigned to a bridge.
+     * Creates a CIDR that is valid as the subnet of a network bridge.
      *
-     * @throws IllegalArgumentException if the prefix is not 8 to 30, or host bits are set
+     * @throws IllegalArgumentException if the prefix length is not 8 to 30, or host bits are set
      */
     public static Ipv4Cidr subnet(Ipv4Address first, int prefix) {
         if (prefix < 8 || prefix > 30) {
@@ -46,9 +46,9 @@ public record Ipv4Cidr(Ipv4Address first, int prefix) {
     }
 
     /**
-     * Parses a {@link #subnet}.
+     * Parses a CIDR and validates it like {@link #subnet}.
      *
-     * @throws IllegalArgumentException if the text is malformed or not a subnet
+     * @throws IllegalArgumentException if the text is malformed or not a valid bridge subnet
      */
     public static Ipv4Cidr parseSubnet(String text) {
         String[] parts = text.split("/", -1);

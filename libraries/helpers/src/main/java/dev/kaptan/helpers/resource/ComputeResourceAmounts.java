@@ -67,7 +67,9 @@ public record ComputeResourceAmounts(
         };
     }
 
-    /** Upstream's {@code IsExtendedResourceName}. */
+    /**
+     * Returns whether the name is an extended resource (upstream's {@code IsExtendedResourceName}).
+     */
     public static boolean isExtended(String name) {
         return name.contains("/") && !name.contains("kubernetes.io/");
     }

@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.BinaryOperator;
 
 /**
- * Computes a Pod's peak resource amount as upstream does (KEP-753): either of all containers and
- * sidecars, or of one init container and the sidecars started before it.
+ * Computes a Pod's peak resource amount as upstream does (KEP-753): the higher of two sums. One
+ * covers all containers and sidecars. The other covers the most demanding init container and the
+ * sidecars that start before it.
  *
  * @param <A> the type of an amount
  */
@@ -29,7 +30,7 @@ public final class PodResourceSum<A> {
         containers = plus.apply(containers, amount);
     }
 
-    /** Adds the next init container in the order of the Pod spec. */
+    /** Adds an init container or sidecar. Must be called in the order of the Pod spec. */
     public void addInitContainer(A amount, @Nullable String restartPolicy) {
         if ("Always".equals(restartPolicy)) {
             sidecars = plus.apply(sidecars, amount);
@@ -39,7 +40,7 @@ public final class PodResourceSum<A> {
         }
     }
 
-    /** Returns the sum, without Pod-level resources and overhead. */
+    /** Returns the Pod's peak amount, ignoring Pod-level resources and overhead. */
     public A total() {
         return max.apply(plus.apply(containers, sidecars), startupPeak);
     }

@@ -35,9 +35,10 @@ public enum QosClass {
     }
 
     /**
-     * Computes the class like upstream's {@code ComputePodQOS} in v1.36.
+     * Computes the QoS class like upstream's {@code ComputePodQOS} in v1.36.
      *
-     * @param podLevel {@code spec.resources}; if present, even empty, it alone decides (KEP-2837)
+     * @param podLevel the Pod's {@code spec.resources}; unless null, the containers are ignored
+     *     (KEP-2837)
      * @param containers the containers and init containers
      */
     public static QosClass of(@Nullable Requirements podLevel, List<Requirements> containers) {

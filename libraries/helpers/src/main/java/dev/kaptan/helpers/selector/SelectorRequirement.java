@@ -32,7 +32,7 @@ public record SelectorRequirement(String key, Operator operator, Set<String> val
             };
         }
 
-        /** Returns whether a label's value, null if the label is absent, meets the requirement. */
+        /** Returns whether a label value meets the requirement. Pass null for an absent label. */
         public boolean matches(@Nullable String actual, Collection<String> values) {
             return switch (this) {
                 case IN -> actual != null && values.contains(actual);
@@ -45,8 +45,8 @@ public record SelectorRequirement(String key, Operator operator, Set<String> val
         }
 
         /**
-         * Compares as integers. Returns 0, which satisfies neither Gt nor Lt, if either value is
-         * not an integer, as upstream does.
+         * Compares a label value with the requirement's value as integers. If either is not an
+         * integer, returns 0, so that neither Gt nor Lt matches.
          */
         private static int compare(String actual, Collection<String> values) {
             if (values.size() != 1) {

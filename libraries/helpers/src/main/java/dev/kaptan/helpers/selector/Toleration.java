@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Toleration(String key, Operator operator, String value, String effect) {
 
-    /** How the value is compared. */
+    /** How a toleration is compared with a taint's value. */
     public enum Operator {
         EQUAL,
         EXISTS

@@ -13,7 +13,7 @@ import java.util.function.DoubleSupplier;
  * @param random yields numbers in [0, 1)
  */
 public record Backoff(Duration first, Duration max, double jitter, DoubleSupplier random) {
-    /** client-go's per-item limiter: 5 ms to 1000 s. */
+    /** The backoff of client-go's per-item rate limiter: 5 ms to 1000 s. */
     public static final Backoff PER_KEY =
             exponential(Duration.ofMillis(5), Duration.ofSeconds(1000));
 
@@ -30,7 +30,7 @@ public record Backoff(Duration first, Duration max, double jitter, DoubleSupplie
         }
     }
 
-    /** Doubling delays without jitter. */
+    /** Creates a backoff that doubles from {@code first} to {@code max}, without jitter. */
     public static Backoff exponential(Duration first, Duration max) {
         return new Backoff(first, max, 0, () -> 0);
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * Parses and formats durations like Go's <a
  * href="https://pkg.go.dev/time#ParseDuration">time.ParseDuration</a>: {@code 1h30m}, {@code
- * -1.5s}, {@code 0}. fabric8's parser misreads 0.5s as 5 s.
+ * -1.5s}, {@code 0}. fabric8's parser is not used because it reads {@code 0.5s} as 5 seconds.
  */
 public final class GoDuration {
 
@@ -27,7 +27,7 @@ public final class GoDuration {
                     "m", 60_000_000_000L,
                     "h", 3_600_000_000_000L);
 
-    /** Bounds the time to parse a number, which is quadratic in its length. */
+    /** Limits the length of a number, because parsing time grows quadratically with it. */
     private static final int MAX_NUMBER_LENGTH = 100;
 
     private GoDuration() {}
@@ -65,7 +65,7 @@ public final class GoDuration {
     }
 
     /**
-     * Like {@link #parse}, for timeouts and lifetimes.
+     * Parses a duration that must not be negative, such as a timeout.
      *
      * @throws IllegalArgumentException if the text is invalid, out of range or negative
      */

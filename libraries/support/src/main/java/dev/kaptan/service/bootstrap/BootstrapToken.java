@@ -29,7 +29,7 @@ public record BootstrapToken(String id, String secret) {
     /** The name prefix of token Secrets, followed by the token ID. */
     public static final String SECRET_PREFIX = "bootstrap-token-";
 
-    /** The prefix of signature keys in the {@code cluster-info} ConfigMap. */
+    /** The prefix of the data keys that hold signatures in the {@code cluster-info} ConfigMap. */
     public static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
 
     private static final Pattern ID = Pattern.compile("[a-z0-9]{6}");
@@ -60,7 +60,7 @@ public record BootstrapToken(String id, String secret) {
         return id + "." + secret;
     }
 
-    /** Compares the secrets in constant time. */
+    /** Returns whether the given secret equals this token's, comparing in constant time. */
     public boolean matches(String otherSecret) {
         return MessageDigest.isEqual(
                 secret.getBytes(StandardCharsets.UTF_8),

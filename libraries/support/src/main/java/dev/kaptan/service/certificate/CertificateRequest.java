@@ -121,7 +121,7 @@ public final class CertificateRequest {
         return names == null ? new GeneralName[0] : names.getNames();
     }
 
-    /** The subject as it was sent. */
+    /** Returns the subject exactly as it appears in the request. */
     public X500Name subject() {
         return request.getSubject();
     }

@@ -12,9 +12,9 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * The identity in a certificate's subject. Signers, approvers and authenticators all use this
- * class, so that they agree on whom a certificate identifies.
+ * class, so that they interpret a subject in the same way.
  *
- * @param commonNames usually just the user name
+ * @param commonNames the common names, usually only the user name
  * @param organizations the user's groups
  */
 public record CertificateSubject(List<String> commonNames, List<String> organizations) {
@@ -48,8 +48,8 @@ public record CertificateSubject(List<String> commonNames, List<String> organiza
     }
 
     /**
-     * Returns the common name, or null unless there is exactly one. With several, some programs use
-     * the first and others the last.
+     * Returns the common name, or null unless there is exactly one. Multiple names are ambiguous:
+     * some programs use the first and others the last.
      */
     public @Nullable String user() {
         return commonNames.size() == 1 && !commonNames.getFirst().isEmpty()

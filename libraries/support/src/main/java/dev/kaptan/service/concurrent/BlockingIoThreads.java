@@ -4,14 +4,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Creates threads for code that mostly blocks on a request, a response or an event.
+ * Creates daemon threads for code that mostly blocks on a request, a response or an event.
  *
  * <p>They are virtual threads on Java 24 and later, and platform threads on earlier versions.
- * There, a virtual thread that blocks inside {@code synchronized} pins its carrier thread (JEP
- * 491). The streams of the JDK's HTTP client and server block that way, so one such stream per CPU
+ * Before Java 24, a virtual thread that blocks inside {@code synchronized} pins its carrier thread
+ * (JEP 491). The JDK's HTTP client and server streams block that way, so one such stream per CPU
  * would stall all virtual threads.
- *
- * <p>All of these threads are daemon threads.
  */
 public final class BlockingIoThreads {
     private static final int FIRST_JAVA_WITHOUT_PINNING = 24;

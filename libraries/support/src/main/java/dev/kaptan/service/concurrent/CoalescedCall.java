@@ -8,9 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Serves many concurrent callers with one call. Each caller gets the result of a call that started
- * after it arrived: callers that arrive during a call share the next one. At most one call is in
- * progress.
+ * Lets concurrent callers share the result of one call. At most one call runs at a time. Callers
+ * that arrive during a call share the next one, so no result predates its caller's arrival.
  */
 public final class CoalescedCall<T> {
 
@@ -31,8 +30,8 @@ public final class CoalescedCall<T> {
     }
 
     /**
-     * Coalesces a blocking call. The first caller runs it on its own thread; calls for callers that
-     * arrive meanwhile run on new threads.
+     * Coalesces a blocking call. The first call runs on its caller's thread. Follow-up calls, for
+     * callers that arrived in the meantime, run on new threads.
      */
     public static <T> CoalescedCall<T> ofBlocking(Supplier<T> call) {
         return new CoalescedCall<>(
@@ -66,8 +65,8 @@ public final class CoalescedCall<T> {
     }
 
     /**
-     * Marks the next call as in progress and returns its future; null if a call is running or
-     * nobody waits. The lock must be held.
+     * Marks the next call as in progress and returns its future. Returns null if a call is already
+     * running or no caller is waiting. The caller must hold the lock.
      */
     private @Nullable CompletableFuture<T> begin() {
         if (inProgress || waiting == null) {

@@ -26,7 +26,7 @@ public final class CleanShutdownConnector extends ServerConnector {
         super(server, 1, 1, protocols);
     }
 
-    /** Whether connections are open, or about to be. */
+    /** Returns whether any client connection is open or being accepted. */
     public boolean hasClients() {
         return !pendingSockets.isEmpty() || !getConnectedEndPoints().isEmpty();
     }
@@ -38,8 +38,8 @@ public final class CleanShutdownConnector extends ServerConnector {
     }
 
     /**
-     * Ends the acceptor thread once the connector is closed; Jetty would otherwise retry in a busy
-     * loop.
+     * Accepts a connection. Throws if the connector is closed, because Jetty would otherwise retry
+     * in a busy loop.
      */
     @Override
     public void accept(int acceptor) throws IOException {
@@ -50,9 +50,8 @@ public final class CleanShutdownConnector extends ServerConnector {
     }
 
     /**
-     * Does nothing, because {@link #close} has already unblocked the acceptor. An interrupt could
-     * arrive after the JDK has accepted a connection but before it returns it, which would leak the
-     * connection.
+     * Does nothing, because {@link #close} has already unblocked the acceptor thread. An interrupt
+     * in the middle of the JDK's accept call could leak the accepted connection.
      */
     @Override
     protected void interruptAcceptors() {}

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Detects a client disconnect while the server has nothing to send. Jetty reads HTTP/2 connections
- * continuously, but does not read from an HTTP/1.1 client that is waiting for a response.
+ * Detects a client disconnect while the server has nothing to send. Jetty does not notice this on
+ * HTTP/1.1, because it does not read from a client that is waiting for a response.
  *
  * <p>The request thread must close the detector before completing the response.
  */
@@ -74,8 +74,8 @@ public final class ClientDisconnectDetector implements AutoCloseable {
             } else if (read == 0) {
                 awaitInput();
             } else {
-                // The read consumed the start of a pipelined request: close after the response, so
-                // that the client resends it.
+                // The read consumed part of a pipelined request. Close the connection after the
+                // response, so that the client resends that request.
                 Request.addCompletionListener(request, failure -> http1EndPoint.close());
             }
         } catch (IOException e) {

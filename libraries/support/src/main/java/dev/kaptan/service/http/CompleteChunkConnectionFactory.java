@@ -39,10 +39,7 @@ public final class CompleteChunkConnectionFactory extends HttpConnectionFactory 
         return configure(connection, connector, endPoint);
     }
 
-    /**
-     * Emits the CRLF when Jetty calls the generator again after writing a chunk, and omits it
-     * before the next chunk.
-     */
+    /** Writes a chunk's trailing CRLF right after the chunk instead of before the next one. */
     private static final class CompleteChunkGenerator extends HttpGenerator {
 
         private static final int CRLF_LENGTH = 2;

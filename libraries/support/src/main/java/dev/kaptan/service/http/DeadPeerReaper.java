@@ -12,7 +12,7 @@ import java.time.Duration;
 /**
  * Closes connections whose client disappeared while data was in flight. The kernel does not send
  * keep-alive probes on such a connection, but retransmits for about 15 minutes (tcp(7), {@code
- * tcp_retries2}). Clients that merely read slowly still acknowledge and stay connected.
+ * tcp_retries2}). Slow readers are not affected, because they still send ACKs.
  */
 final class DeadPeerReaper extends ConnectionReaper {
 
@@ -20,7 +20,10 @@ final class DeadPeerReaper extends ConnectionReaper {
 
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
 
-    /** Takes about 25 s on a fast network, because the retransmission delay doubles each time. */
+    /**
+     * The number of unacknowledged retransmissions after which a connection is closed. They take
+     * about 25 s on a fast network.
+     */
     private static final int MAX_RETRANSMISSIONS = 7;
 
     /** The value of {@link ProcNetTcp#retransmittedSegments} at the last scan. */
@@ -31,8 +34,8 @@ final class DeadPeerReaper extends ConnectionReaper {
     }
 
     /**
-     * Closes unresponsive connections. Lists sockets only after new retransmissions, because that
-     * costs 16 ms of CPU on a host with 24 GB.
+     * Closes unresponsive connections. Listing the sockets is expensive (16 ms of CPU on a 24 GB
+     * host), so it is done only if the kernel has retransmitted since the last scan.
      */
     @Override
     protected void scan() {

@@ -52,7 +52,7 @@ final class ProcNetTcp {
         }
     }
 
-    /** Parses the counter from the two "Tcp:" lines: names first, then values. */
+    /** Parses RetransSegs from the SNMP counters: one "Tcp:" line of names, then one of values. */
     static long retransmittedSegments(Stream<String> lines) {
         var tcp =
                 lines.filter(line -> line.startsWith("Tcp: "))
@@ -62,8 +62,8 @@ final class ProcNetTcp {
     }
 
     /**
-     * The columns are slot, local address, remote address, state, queues, timer and
-     * retransmissions.
+     * Parses the unresponsive peers from /proc/net/tcp lines. The columns are slot, local address,
+     * remote address, state, queues, timer and retransmissions.
      */
     static Stream<String> unresponsivePeers(
             Stream<String> lines, int localPort, int retransmissions) {
@@ -77,7 +77,7 @@ final class ProcNetTcp {
                 .map(fields -> fields[2].replaceFirst("^0{16}FFFF0000", ""));
     }
 
-    /** Formats the address as byte-reversed 32-bit words, followed by the port. */
+    /** Formats an endpoint as /proc/net/tcp does: byte-reversed 32-bit hex words, then the port. */
     static String formatEndpoint(InetSocketAddress end) {
         return formatAddress(end.getAddress()) + ":%04X".formatted(end.getPort());
     }

@@ -11,8 +11,8 @@ public final class RequestThreadPools {
     /**
      * Returns an unbounded pool with one virtual thread per task.
      *
-     * <p>A thread that waits for a client counts as a task. With any limit, such as Jetty's default
-     * of 200, that many silent clients could stall the server.
+     * <p>Each waiting client occupies a task, so idle clients could exhaust a bounded pool such as
+     * Jetty's default of 200.
      *
      * @param name the thread name prefix
      */

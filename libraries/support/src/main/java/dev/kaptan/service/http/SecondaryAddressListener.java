@@ -20,8 +20,9 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Accepts connections for a connector on the same port of a second address, as soon as the host has
- * that address. The connector's protocols, limits and shutdown apply to these connections.
+ * Makes a Jetty connector also accept connections on a second IP address, with the same port.
+ * Listening starts as soon as the host has that address. The connector's protocols, limits and
+ * shutdown apply to these connections.
  */
 public final class SecondaryAddressListener extends AbstractLifeCycle {
 
@@ -29,7 +30,7 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
 
     private static final int BACKLOG = 1024;
 
-    /** Prevents a busy loop: accept fails immediately when file descriptors run out. */
+    /** The delay after a failed accept. Prevents a busy loop when file descriptors run out. */
     private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(10);
 
     private final ServerConnector connector;
@@ -86,7 +87,7 @@ public final class SecondaryAddressListener extends AbstractLifeCycle {
         }
     }
 
-    /** Stops accepting; open connections continue. */
+    /** Stops accepting connections. Existing connections stay open. */
     void close() {
         var current = bind;
         if (current != null) {

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Closes connections whose client takes too long for the handshake or the request headers. The idle
- * timeout does not catch them, because each byte resets it, even from an anonymous client. Requests
- * with complete headers have no time limit here.
+ * Closes connections whose client takes too long for the handshake or the request headers. Jetty's
+ * idle timeout is not enough, because an unauthenticated client can reset it with every byte.
+ * Requests with complete headers have no time limit here.
  */
 public final class SlowHeaderReaper extends ConnectionReaper implements Connection.Listener {
 
@@ -43,7 +43,7 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
      */
     private record WaitingClient(EndPoint client, boolean idle, long since) {
 
-        /** Clients that never received a response come first, oldest first. */
+        /** The eviction order: clients that never received a response first, then oldest first. */
         static final Comparator<WaitingClient> ORDER =
                 Comparator.comparing(WaitingClient::idle).thenComparing(WaitingClient::since);
     }
@@ -52,7 +52,7 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     private final int maxWaiting;
     private Map<EndPoint, IncompleteRequest> unfinished = new IdentityHashMap<>();
 
-    /** The number of connections above which some are evicted. */
+    /** The number of open connections above which waiting connections are evicted. */
     private volatile int limit;
 
     public SlowHeaderReaper(ServerConnector connector, Duration timeout) {
@@ -60,8 +60,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     }
 
     /**
-     * @param maxWaiting the maximum number of connections waiting for a request, above which some
-     *     are closed; connections with an active request and upgraded connections are not limited
+     * @param maxWaiting the maximum number of connections that may wait for a request; connections
+     *     with an active request and upgraded connections do not count
      */
     public SlowHeaderReaper(ServerConnector connector, Duration timeout, int maxWaiting) {
         super(connector, timeout.dividedBy(4));
@@ -78,8 +78,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     }
 
     /**
-     * Closes an eighth more connections than necessary, so that a connection flood triggers few
-     * scans.
+     * Closes waiting connections until only 7/8 of {@code maxWaiting} remain. The headroom keeps a
+     * connection flood from triggering an eviction for every new connection.
      */
     private synchronized void evictExcessConnections() {
         var clients = connector().getConnectedEndPoints();
@@ -152,8 +152,8 @@ public final class SlowHeaderReaper extends ConnectionReaper implements Connecti
     }
 
     /**
-     * Returns whether the connection is still sending headers or has not yet sent its first
-     * request. Upgraded connections have already sent one.
+     * Returns whether the client is still sending headers or has not sent its first request yet.
+     * Always false for an upgraded connection.
      */
     private static boolean isUnfinished(Connection connection) {
         if (connection instanceof HttpConnection http) {

@@ -10,9 +10,9 @@ public final class SniHostCheck {
     private SniHostCheck() {}
 
     /**
-     * Makes the server accept requests for any host name. Clients use addresses and names that the
-     * certificate does not list, and verify the server themselves. By default Jetty would respond
-     * with 400, "Invalid SNI".
+     * Makes the server accept requests for any host name. By default, Jetty responds with 400
+     * "Invalid SNI" to a name that its certificate does not list, but clients legitimately use such
+     * names.
      */
     public static void disable(Server server) {
         for (var connector : server.getConnectors()) {

@@ -36,7 +36,7 @@ public final class EnvironmentProxySelector extends ProxySelector {
 
     private static final ProxyConfig DIRECT = new ProxyConfig(Proxy.NO_PROXY, null);
 
-    /** Uses no proxy; for servers inside the cluster. */
+    /** A selector that never uses a proxy, for servers inside the cluster. */
     public static final EnvironmentProxySelector NONE = new EnvironmentProxySelector(Map.of());
 
     /** The proxies configured in this process's environment. */
@@ -84,7 +84,7 @@ public final class EnvironmentProxySelector extends ProxySelector {
                         new Proxy(Proxy.Type.HTTP, address), basicAuthHeader(uri.getRawUserInfo()));
             }
         } catch (IllegalArgumentException unreadable) {
-            // Logged below without the value, which may contain a password.
+            // Do not log the exception: it repeats the proxy URL, which may contain a password.
         }
         log.warn("{} is ignored: it must have the form http://HOST:PORT", name);
         return DIRECT;

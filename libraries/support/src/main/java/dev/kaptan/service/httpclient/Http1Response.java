@@ -29,8 +29,7 @@ public record Http1Response(int code, List<Map.Entry<String, String>> headers, I
     }
 
     /**
-     * Reads the status line and headers. Skips interim responses such as 100, which our clients
-     * never request.
+     * Reads the status line and headers, skipping interim responses such as 100 Continue.
      *
      * @param method the request method, since responses to some methods have no body
      */
@@ -102,7 +101,7 @@ public record Http1Response(int code, List<Map.Entry<String, String>> headers, I
         }
     }
 
-    /** Reads the lines of a size-limited response head, byte by byte from a buffered stream. */
+    /** Reads the status line and header lines of a response, up to a size limit. */
     private static final class ResponseHeadReader {
         private final InputStream in;
         private int left = MAX_HEAD_BYTES;

@@ -19,7 +19,6 @@ final class NoProxyList {
 
     private static final int ANY_PORT = -1;
 
-    /** One entry of the list. */
     private sealed interface Entry {
 
         record Wildcard() implements Entry {}
@@ -75,7 +74,7 @@ final class NoProxyList {
                 : new Entry.Domain("." + domain, true, port);
     }
 
-    /** Whether the server is reached without a proxy. Loopback addresses always are. */
+    /** Returns whether the host is reached without a proxy. Always true for loopback addresses. */
     boolean bypassesProxy(String host, int port) {
         String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         IpAddress address = parseIpLiteral(name);

@@ -1,4 +1,4 @@
-/** Outbound HTTP calls to third-party servers. Trust decisions are made elsewhere. */
+/** Outbound HTTP calls to third-party servers. Callers configure TLS verification. */
 @NullMarked
 package dev.kaptan.service.httpclient;
 

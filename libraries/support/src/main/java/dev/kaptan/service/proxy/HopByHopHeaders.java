@@ -32,7 +32,8 @@ public record HopByHopHeaders(List<String> named) {
     }
 
     /**
-     * @param connection all values of the header {@code Connection}
+     * Creates the set of hop-by-hop headers from the values of a message's {@code Connection}
+     * header.
      */
     public static HopByHopHeaders of(Stream<String> connection) {
         return new HopByHopHeaders(
@@ -42,7 +43,7 @@ public record HopByHopHeaders(List<String> named) {
                         .toList());
     }
 
-    /** Returns the headers that a proxy forwards. */
+    /** Returns the given headers without the hop-by-hop ones. */
     public static List<Map.Entry<String, String>> without(List<Map.Entry<String, String>> headers) {
         var own =
                 of(
@@ -54,9 +55,7 @@ public record HopByHopHeaders(List<String> named) {
                 .toList();
     }
 
-    /**
-     * @param name in lower case
-     */
+    /** Returns whether the header with this lower-case name is a hop-by-hop header. */
     public boolean contains(String name) {
         return ALWAYS.contains(name) || named.contains(name);
     }

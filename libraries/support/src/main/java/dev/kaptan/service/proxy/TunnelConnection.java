@@ -22,8 +22,9 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Takes over an upgraded client connection and tunnels it to a backend. Bytes are copied unchanged
- * in both directions, which preserves frames, close codes and the half-close of Kubernetes streams.
- * When either side closes, both are closed, because WebSocket has no half-closed state.
+ * in both directions, which preserves frames, close codes and Kubernetes' in-band stream close
+ * signals. When either side closes its connection, the other is closed too, because WebSocket has
+ * no half-closed state.
  */
 public final class TunnelConnection extends AbstractConnection implements Connection.UpgradeTo {
 

@@ -22,7 +22,8 @@ public final class CaBundleSslContexts {
     private CaBundleSslContexts() {}
 
     /**
-     * Creates a context that verifies the server by name, regardless of its address.
+     * Creates a context that verifies the server's certificate against the given name instead of
+     * the connection's address.
      *
      * @param authorities PEM CA certificates; empty for the JVM's trust store
      * @throws IllegalArgumentException if the certificates cannot be parsed

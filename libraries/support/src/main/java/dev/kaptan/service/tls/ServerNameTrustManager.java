@@ -9,8 +9,8 @@ import java.util.Locale;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Verifies a server certificate against a fixed name instead of the connection's address. Webhooks
- * and extension API servers behind a Service are called at a Pod's IP.
+ * Verifies a server certificate against a fixed name instead of the connection's address. This is
+ * needed because webhooks and extension API servers are called by Pod IP, not by Service name.
  */
 public final class ServerNameTrustManager extends ServerOnlyTrustManager {
 
@@ -45,7 +45,7 @@ public final class ServerNameTrustManager extends ServerOnlyTrustManager {
         }
     }
 
-    /** A wildcard matches only the first label. */
+    /** Returns whether a certificate name matches the server name. A wildcard covers one label. */
     private boolean matches(String pattern) {
         int dot = name.indexOf('.');
         return pattern.equals(name)

@@ -8,13 +8,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Base class for trust managers that verify only server certificates, in the same way for every
- * connection type.
+ * Base class for trust managers that verify only server certificates. All {@code
+ * checkServerTrusted} overloads call {@link #verify}.
  */
 public abstract class ServerOnlyTrustManager extends X509ExtendedTrustManager {
 
     /**
-     * @param type the key exchange, as JSSE names it
+     * Verifies the server's certificate chain.
+     *
+     * @param type the key exchange algorithm, as JSSE names it
      * @throws CertificateException if the server is not trusted
      */
     protected abstract void verify(X509Certificate[] chain, String type)

@@ -1,4 +1,4 @@
-/** Exports traces to a collector. What is traced is decided elsewhere. */
+/** Exports traces to an OTLP collector. The services create the spans. */
 @NullMarked
 package dev.kaptan.service.trace;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Finds the reasons a Pod cannot run on its node. Has no side effects; the order and messages match
+ * Finds the reasons a Pod cannot run on its node. The order of the checks and the messages match
  * the kubelet's {@code predicateAdmitHandler} in 1.36.
  */
 final class AdmissionPredicates {
@@ -118,7 +118,10 @@ final class AdmissionPredicates {
                         .anyMatch(taken -> desired.stream().anyMatch(taken::conflictsWith));
     }
 
-    /** Checks only NoExecute taints, as the kubelet does. */
+    /**
+     * Returns whether the node has a NoExecute taint that the Pod does not tolerate. Like the
+     * kubelet, ignores other effects.
+     */
     private boolean hasUntoleratedTaint() {
         return node.getSpec() != null
                 && node.getSpec().getTaints().stream()

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
  */
 record AdmittedPod(Pod pod, ComputeResourceAmounts allocated) {
 
-    /** Every Pod uses one unit of the {@code pods} resource. */
+    /** Returns the Pod's allocated amount of a resource, which is always 1 for {@code pods}. */
     long amount(String resource) {
         return resource.equals(AdmissionPredicates.PODS) ? 1 : allocated.get(resource);
     }

@@ -13,7 +13,7 @@ record HostPort(String protocol, String address, int number) {
     private static final String ANY = "0.0.0.0";
 
     /**
-     * Returns the Pod's host ports, except those of init containers, which exit before the others
+     * Returns the Pod's host ports. Omits init containers, which exit before the main containers
      * start.
      */
     static List<HostPort> of(Pod pod) {

@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Admits Pods to the node and tracks the admitted ones. Pods are evaluated one at a time, so two
- * never get the same capacity. An admitted Pod is never evaluated again, even after an agent
- * restart: existing containers or a recorded start time mark it as admitted.
+ * Admits Pods to the node and tracks the admitted ones. Pods are evaluated one at a time, so
+ * concurrent admissions cannot overcommit the node. A Pod is evaluated only once, even across agent
+ * restarts: it counts as admitted if it has containers or a start time.
  */
 public final class PredicateAdmitHandler {
     private static final String PREEMPTING = "Preempting";
@@ -82,7 +82,10 @@ public final class PredicateAdmitHandler {
                 && observed.apply(uid).isEmpty();
     }
 
-    /** Admits or rejects a new Pod. For an admitted Pod, returns whether it may start. */
+    /**
+     * Admits or rejects a new Pod. An already admitted Pod is deferred until the Pods that it
+     * preempted have terminated.
+     */
     public PodAdmitResult admit(Pod pod) {
         if (!isNew(pod)) {
             return victimsHaveTerminated(PodAccessors.uid(pod)) ? new Admitted() : new Deferred();
@@ -101,8 +104,8 @@ public final class PredicateAdmitHandler {
     }
 
     /**
-     * Returns false while the container runtime is unreachable; the Node then reports no
-     * allocatable CPU.
+     * Returns whether the Node reports allocatable CPU. It reports none while the container runtime
+     * is unreachable.
      */
     private static boolean hasAllocatable(Node node) {
         return node.getStatus() != null

@@ -33,7 +33,7 @@ sealed interface PredicateFailure {
     /**
      * The Pod does not match this node.
      *
-     * @param reason the name of upstream's scheduler plugin with the same check
+     * @param reason the name of the upstream scheduler plugin that performs the same check
      */
     record NodeMismatch(String reason, String detail) implements PredicateFailure {
 

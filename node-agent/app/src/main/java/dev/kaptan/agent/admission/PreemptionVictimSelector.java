@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Selects the Pods to preempt for a critical Pod: Guaranteed Pods only if others do not suffice,
- * then as few as possible, then the smallest (upstream's {@code getPodsToPreempt}). Has no side
- * effects.
+ * Selects the Pods to preempt for a critical Pod, like upstream's {@code getPodsToPreempt}.
+ * Guaranteed Pods are selected only if the others do not free enough. Within a QoS class, fewer and
+ * smaller Pods are preferred.
  */
 final class PreemptionVictimSelector {
     private static final Comparator<AdmittedPod> SMALLEST =
@@ -57,7 +57,9 @@ final class PreemptionVictimSelector {
         return join(first, second, last);
     }
 
-    /** Upstream's {@code Preemptable}. */
+    /**
+     * Returns whether the critical Pod may preempt the other Pod (upstream's {@code Preemptable}).
+     */
     private static boolean isPreemptable(Pod critical, Pod other) {
         var own = critical.getSpec().getPriority();
         var theirs = other.getSpec().getPriority();
@@ -82,7 +84,9 @@ final class PreemptionVictimSelector {
         return left;
     }
 
-    /** Repeatedly picks the Pod that frees the most until nothing is missing. */
+    /**
+     * Greedily selects the Pods that best cover the missing resources, until nothing is missing.
+     */
     private static List<AdmittedPod> selectFewest(
             List<AdmittedPod> pods, Map<String, Long> missing) {
         var candidates = new ArrayList<>(pods);
@@ -105,8 +109,8 @@ final class PreemptionVictimSelector {
     }
 
     /**
-     * Measures how far the Pod is from covering the missing resources, weighting all resources
-     * equally.
+     * Scores the shortage that remains after removing the Pod; lower is better. All resources have
+     * equal weight.
      */
     private static double distance(AdmittedPod pod, Map<String, Long> missing) {
         double sum = 0;

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Pods of this node: the bound Pods from the informer cache, and the static Pods with the
- * status of their mirror Pods.
+ * The Pods of this node: Pods bound to it through the API, and static Pods. A static Pod carries
+ * the status of its mirror Pod.
  */
 public final class NodePodSource implements PodSource {
     private static final String BY_UID = "uid";
@@ -30,7 +30,8 @@ public final class NodePodSource implements PodSource {
     private final UnaryOperator<Pod> view;
 
     /**
-     * @param view transforms each Pod for the agent; must keep its metadata and status
+     * @param view rewrites each Pod before the agent uses it; must not change its metadata or
+     *     status
      */
     public NodePodSource(
             Informer<Pod> informer, StaticPodSource staticPods, UnaryOperator<Pod> view) {
@@ -83,10 +84,7 @@ public final class NodePodSource implements PodSource {
         return all().stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
     }
 
-    /**
-     * Returns the UID that the node uses for an API object; for a mirror Pod, that of its static
-     * Pod.
-     */
+    /** Returns the UID of a Pod, or of the corresponding static Pod if it is a mirror Pod. */
     public String uid(Pod object) {
         var own = staticPods.of(object);
         return (own == null ? object : own).getMetadata().getUid();
@@ -115,7 +113,10 @@ public final class NodePodSource implements PodSource {
                 .build();
     }
 
-    /** Returns whether the informer has synced. Until then, a missing Pod may still exist. */
+    /**
+     * Returns whether the informer has synced. Until then, an existing Pod may be reported as
+     * missing.
+     */
     public boolean synced() {
         return informer.synced();
     }

@@ -23,7 +23,8 @@ public final class PodEventRecorder implements PodEventSink {
     }
 
     /**
-     * Drops warnings caused by agent shutdown: the Pod is not at fault, and the next agent retries.
+     * Records a warning, unless the agent is shutting down. The Pod is then not at fault, and the
+     * operation is retried after the restart.
      */
     @Override
     public void warning(Pod pod, @Nullable String container, String reason, String message) {

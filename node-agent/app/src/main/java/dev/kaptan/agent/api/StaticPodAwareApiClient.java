@@ -30,7 +30,8 @@ public final class StaticPodAwareApiClient
     }
 
     /**
-     * Returns null for a static Pod without a mirror Pod; its status is written once that exists.
+     * Writes a Pod's status. For a static Pod that has no mirror Pod yet, writes nothing and
+     * returns null.
      */
     @Override
     public @Nullable Pod updateStatus(Pod pod, PodStatus status) {

@@ -245,8 +245,8 @@ public class AgentConfiguration {
                 runtime,
                 reporter,
                 shutdown,
-                // Simulated nodes run only the static Pod loop, because their containers use no
-                // host resources.
+                // A simulated node skips the other loops, because its containers use no host
+                // resources.
                 properties.simulated()
                         ? List.of(statics)
                         : List.of(statics, capacity, storage, drivers),

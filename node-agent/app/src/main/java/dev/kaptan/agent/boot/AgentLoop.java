@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 final class AgentLoop implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLoop.class);
 
-    /** Delay before a relist, so that a burst of changes causes only one. */
+    /** The delay before relisting containers, so that a burst of changes causes only one relist. */
     private static final Duration DEBOUNCE = Duration.ofMillis(30);
 
     private static final Duration RELIST = Duration.ofMinutes(1);
@@ -93,8 +93,8 @@ final class AgentLoop implements SmartLifecycle {
     }
 
     /**
-     * Dispatches Pods only once both API and runtime state are known, so running containers are
-     * adopted.
+     * Runs the main sync loop. It first waits for the Pod informer and the container runtime, so
+     * that running containers are adopted.
      */
     private void runSyncLoop() {
         try {

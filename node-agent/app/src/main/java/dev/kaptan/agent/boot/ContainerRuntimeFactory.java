@@ -22,7 +22,7 @@ import java.time.Clock;
 /** Connects to the container runtime that the properties select. */
 final class ContainerRuntimeFactory {
 
-    /** 32 CPUs and 256 GiB, so that production-sized workloads fit on a simulated node. */
+    /** A simulated node has 32 CPUs and 256 GiB, so that production-sized workloads fit. */
     private static final RuntimeInfo SIMULATED =
             InMemoryContainerRuntime.runtimeInfo("simulated", 32, 256L << 30);
 
@@ -74,7 +74,9 @@ final class ContainerRuntimeFactory {
         return properties.dataDir().resolve("logs");
     }
 
-    /** Returns what the embedded container engine is waiting for, or null. */
+    /**
+     * Returns why the embedded container engine has not started yet, or null if no reason is known.
+     */
     static @Nullable String waitReason(AgentProperties properties) {
         var engine = properties.engineDir();
         return engine == null ? null : EmbeddedEngine.waitReason(engine);

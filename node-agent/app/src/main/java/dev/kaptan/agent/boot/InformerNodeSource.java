@@ -10,10 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides the agent's Node from an informer cache, or from the API server when the cache may be
- * stale.
- */
+/** Provides the agent's Node, either from the informer cache or directly from the API server. */
 final class InformerNodeSource implements NodeSource {
     private final Informer<Node> informer;
     private final KubernetesClient client;

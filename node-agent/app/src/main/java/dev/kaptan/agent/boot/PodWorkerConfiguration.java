@@ -91,7 +91,7 @@ import java.util.function.Supplier;
 @Configuration(proxyBeanMethods = false)
 class PodWorkerConfiguration {
 
-    /** The extra delay, beyond the next sync, before running Pods see a ConfigMap change. */
+    /** How long ConfigMaps and Secrets are cached for refreshing the volumes of running Pods. */
     private static final Duration CONFIG_CACHE_TTL = Duration.ofSeconds(4);
 
     @Bean
@@ -205,8 +205,8 @@ class PodWorkerConfiguration {
     }
 
     /**
-     * Returns the host network services of this agent or of another one on the same host; null if
-     * there are none.
+     * Returns the host's network services, which another agent on the same host may run. Returns
+     * null if no agent runs them.
      */
     private static @Nullable Supplier<HostNetworkServices> hostServices(
             ObjectProvider<HostNetworkServices> services, ObjectProvider<SharedHostNetwork> host) {

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The changes that a CDI device makes to a container. Edits that engines cannot apply are rejected,
- * except restrictive mount options such as {@code nosuid}, which are ignored.
+ * The changes that a CDI device makes to a container. Edits that container engines cannot apply are
+ * rejected. Restrictive mount options such as {@code nosuid} are ignored instead.
  */
 record CdiContainerEdits(
         List<EnvironmentVariable> env, List<Device.DeviceNode> devices, List<Mount> mounts) {
@@ -37,8 +37,10 @@ record CdiContainerEdits(
                     "rshared", Propagation.BIDIRECTIONAL);
 
     /**
+     * Parses the container edits of a CDI device.
+     *
      * @param device the device name for error messages
-     * @param edits the {@code containerEdits} field, which may be missing
+     * @param edits the {@code containerEdits} field, which may be absent
      */
     static CdiContainerEdits of(String device, JsonNode edits) {
         try {
@@ -96,8 +98,8 @@ record CdiContainerEdits(
     }
 
     /**
-     * Rejects a mode or owner that differs from the host's device file, because engines cannot
-     * change it.
+     * Fails if a device node requests a different mode or owner than the host's device file has.
+     * Container engines cannot change these.
      */
     private static void requireSame(String device, JsonNode node, String field, int real) {
         if (node.path(field).asInt(real) != real) {
@@ -130,8 +132,8 @@ record CdiContainerEdits(
     }
 
     /**
-     * Merges the edits without duplicates, which engines reject; devices of one specification share
-     * its edits.
+     * Merges two sets of edits and removes duplicates, which container engines reject. Duplicates
+     * occur because all devices of a CDI spec inherit its common edits.
      */
     CdiContainerEdits merge(CdiContainerEdits other) {
         return new CdiContainerEdits(

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Adds devices to containers by CDI name: through the engine if it supports CDI, otherwise by
- * editing the container spec.
+ * Adds CDI devices to containers. Passes the device names to the container engine if it supports
+ * CDI, and otherwise edits the container spec.
  */
 public final class CdiDeviceInjector {
     private final CdiSpecReader specs;
@@ -26,7 +26,9 @@ public final class CdiDeviceInjector {
     }
 
     /**
-     * @param names such as {@code vendor.com/gpu=0}
+     * Returns the container spec with the given CDI devices added.
+     *
+     * @param names the device names, such as {@code vendor.com/gpu=0}
      * @throws PodConfigException if a device is unknown or needs unsupported edits
      */
     public ContainerSpec add(ContainerSpec container, List<String> names) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The host's CDI specifications, in JSON or YAML files. They are read on every use, because drivers
- * write one for a Pod and delete it afterwards.
+ * Reads the host's CDI specs from JSON or YAML files. The files are not cached, because drivers
+ * create and delete them for individual Pods.
  */
 public final class CdiSpecReader {
     private static final Logger LOG = LoggerFactory.getLogger(CdiSpecReader.class);
@@ -28,7 +28,7 @@ public final class CdiSpecReader {
     private final List<Path> directories;
 
     /**
-     * @param directories later directories take precedence
+     * @param directories the CDI spec directories; later ones take precedence
      */
     public CdiSpecReader(List<Path> directories) {
         this.directories = List.copyOf(directories).reversed();
@@ -37,7 +37,7 @@ public final class CdiSpecReader {
     private record DeviceMatch(Path file, JsonNode spec, JsonNode device) {}
 
     /**
-     * Returns the container edits of a device and of its whole specification.
+     * Returns a device's own container edits and the common edits of its CDI spec.
      *
      * @throws PodConfigException if the device is unknown or defined in two files of one directory
      */

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 /**
  * Checks that the host's kernel can enforce a Pod's AppArmor profiles.
  *
- * @param state {@code /sys/module/apparmor/parameters/enabled}
+ * @param state the path of {@code /sys/module/apparmor/parameters/enabled}
  */
 public record AppArmorValidator(Path state) {
     /** The status reason of rejected Pods. */
@@ -46,7 +46,7 @@ public record AppArmorValidator(Path state) {
         }
     }
 
-    /** The container's profile takes precedence over the Pod's. */
+    /** Returns the container's AppArmor profile, or the Pod's if the container sets none. */
     static @Nullable AppArmorProfile profile(
             @Nullable SecurityContext own, @Nullable PodSecurityContext podContext) {
         if (own != null && own.getAppArmorProfile() != null) {

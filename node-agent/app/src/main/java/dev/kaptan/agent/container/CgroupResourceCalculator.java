@@ -31,6 +31,8 @@ public final class CgroupResourceCalculator {
     private CgroupResourceCalculator() {}
 
     /**
+     * Computes the cgroup settings of a container.
+     *
      * @param nodeMemory the node's memory in bytes
      */
     public static ContainerResources of(Pod pod, PodContainer container, long nodeMemory) {
@@ -52,7 +54,7 @@ public final class CgroupResourceCalculator {
                 hugePages(limits));
     }
 
-    /** Returns the limits in bytes by page size, which is the suffix of the resource name. */
+    /** Returns the huge page limits in bytes, keyed by page size. */
     private static Map<Long, Long> hugePages(Map<String, Quantity> limits) {
         return limits.entrySet().stream()
                 .filter(limit -> limit.getKey().startsWith(HUGE_PAGES))
@@ -75,10 +77,7 @@ public final class CgroupResourceCalculator {
         return milli == 0 ? 0 : Math.max(MIN_QUOTA_MICROS, milli * PERIOD_MICROS / 1000);
     }
 
-    /**
-     * Returns the {@code oom_score_adj}; a Burstable container's decreases as its memory request
-     * grows.
-     */
+    /** Returns the {@code oom_score_adj}. For Burstable Pods, a larger memory request lowers it. */
     static int oomScore(QosClass qos, long memoryRequest, long nodeMemory) {
         return switch (qos) {
             case GUARANTEED -> GUARANTEED_OOM_SCORE;

@@ -36,7 +36,8 @@ public final class ContainerSpecFactory {
     /**
      * The settings that differ between instances of a container.
      *
-     * @param mounts the container's {@code volumeMounts} first, in their order
+     * @param round the number of RestartAllContainers restarts so far
+     * @param mounts all mounts, starting with the container's {@code volumeMounts} in spec order
      */
     public record InstanceConfig(
             int attempt, int round, Image image, Map<String, String> env, List<Mount> mounts) {}

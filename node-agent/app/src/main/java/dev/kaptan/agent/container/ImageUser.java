@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** The user of an image, as the kubelet and the container runtimes parse it. */
 sealed interface ImageUser {
 
-    /** What Go's {@code strconv.ParseInt} accepts in base 10. */
+    /** Matches what Go's {@code strconv.ParseInt} accepts in base 10. */
     Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
 
     record Uid(long value) implements ImageUser {}

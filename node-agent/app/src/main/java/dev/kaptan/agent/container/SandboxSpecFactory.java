@@ -34,6 +34,8 @@ public final class SandboxSpecFactory {
     }
 
     /**
+     * Builds the sandbox spec of a Pod.
+     *
      * @throws PodConfigException if the Pod's RuntimeClass is not found, or if the Pod requests a
      *     user namespace (KEP-127), which is not supported yet
      */
@@ -61,8 +63,8 @@ public final class SandboxSpecFactory {
     }
 
     /**
-     * Returns upstream's error for {@code hostUsers: false}. Ignoring the field would make
-     * container root the node's root.
+     * Returns upstream's error for {@code hostUsers: false}. Ignoring the field would be unsafe:
+     * root in the container would be root on the host.
      */
     private static PodConfigException noUserNamespace(@Nullable String handler) {
         var who = handler == null ? "runtime" : "RuntimeClass handler \"" + handler + "\"";
@@ -82,7 +84,7 @@ public final class SandboxSpecFactory {
     /**
      * Returns the host ports that a Pod declares.
      *
-     * @param address for ports without a hostIP; null for all addresses
+     * @param address the listen address for ports without a hostIP; null for all addresses
      */
     public static List<PortMapping> ports(Pod pod, @Nullable String address) {
         return PodContainer.all(pod).stream()

@@ -116,7 +116,10 @@ final class SecurityContextMerger {
                                 container.name()));
     }
 
-    /** Uses the engine's default profile unless the Pod requests another one or none. */
+    /**
+     * Returns the container's seccomp profile: its JSON text, "unconfined", or null for the runtime
+     * default.
+     */
     private @Nullable String seccomp() {
         SeccompProfile profile =
                 containerContext.getSeccompProfile() != null

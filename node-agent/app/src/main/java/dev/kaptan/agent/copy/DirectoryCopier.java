@@ -17,8 +17,8 @@ import java.util.Map;
 
 /**
  * Copies a directory that containers may modify concurrently, possibly maliciously. Each file is
- * opened through its open parent and compared with an earlier stat, so a substituted symlink cannot
- * lead out of the volume.
+ * opened relative to its parent's file descriptor and compared with an earlier stat, so replacing
+ * it with a symlink cannot escape the volume.
  *
  * <p>Preserves owners, modes, times, holes, hard links and user xattrs; symlinks are copied as they
  * are. Uses reflinks where the file system supports them. Skips pipes, sockets, devices and mounts
@@ -54,8 +54,10 @@ final class DirectoryCopier {
     }
 
     /**
+     * Copies a directory tree.
+     *
      * @param source a directory that containers cannot replace
-     * @param target must not exist or be reachable by containers
+     * @param target a path that does not exist yet and that containers cannot access
      * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
     static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
@@ -74,8 +76,10 @@ final class DirectoryCopier {
     }
 
     /**
-     * @param to the target, addressed through its open parent
-     * @param fullPath the full path of the target
+     * Copies a directory recursively.
+     *
+     * @param to the target, as a path through its parent's file descriptor
+     * @param fullPath the real path of the target
      */
     private void copyDirectory(
             NativeFileDescriptor from, FileStat stat, Path to, Path fullPath, int depth)
@@ -140,7 +144,7 @@ final class DirectoryCopier {
         throw new IOException(from.getFileName() + " keeps being replaced");
     }
 
-    /** Returns false if the symlink was replaced by something else. */
+    /** Copies a symlink. Returns false if the source is no longer a symlink. */
     private static boolean copySymlink(Path from, FileStat stat, Path to) throws IOException {
         try {
             Files.createSymbolicLink(to, Files.readSymbolicLink(from));
@@ -200,7 +204,7 @@ final class DirectoryCopier {
         }
     }
 
-    /** Skips holes. Data appended during the copy is left out. */
+    /** Copies a file's data, skipping holes. Data appended during the copy is not copied. */
     private void copyChunks(NativeFileDescriptor from, NativeFileDescriptor into)
             throws IOException {
         try (var source = FileChannel.open(from.path(), StandardOpenOption.READ);

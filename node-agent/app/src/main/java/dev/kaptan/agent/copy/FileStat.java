@@ -19,7 +19,7 @@ record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTim
     /** Identifies a file by device and inode, regardless of its names. */
     record InodeKey(long device, long inode) {}
 
-    /** Omits user names, which would need a lookup for each file. */
+    /** The attributes to read. Omits user names, which would need a lookup for each file. */
     private static final String ATTRIBUTES = "unix:dev,ino,nlink,mode,uid,gid,lastModifiedTime";
 
     private static final int TYPE = 0170000;
@@ -63,7 +63,10 @@ record FileStat(InodeKey key, int links, int mode, int owner, int group, FileTim
         return (mode & TYPE) == LINK;
     }
 
-    /** Gives another file the same owner and group, which clears its setuid and setgid bits. */
+    /**
+     * Applies this owner and group to another file. The kernel then clears that file's setuid and
+     * setgid bits.
+     */
     void copyOwnerTo(Path other) throws IOException {
         Files.setAttribute(other, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(other, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);

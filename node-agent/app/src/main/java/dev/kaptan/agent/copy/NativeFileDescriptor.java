@@ -22,7 +22,9 @@ import java.nio.file.Path;
  */
 final class NativeFileDescriptor implements AutoCloseable {
 
-    /** Obtains a descriptor without opening the file itself, which could be a pipe. */
+    /**
+     * The open(2) flag that returns a descriptor without opening the file, so a pipe cannot block.
+     */
     private static final int O_PATH = 0x200000;
 
     private static final int O_CLOEXEC = 0x80000;
@@ -105,8 +107,8 @@ final class NativeFileDescriptor implements AutoCloseable {
     }
 
     /**
-     * Returns the path's raw bytes, taken from its URI because a file name may not be valid in any
-     * charset.
+     * Returns the path's raw bytes. Decodes them from its URI, because converting to a string would
+     * corrupt names that are invalid in the JVM's charset.
      */
     private static byte[] bytes(Path path) {
         var escaped = path.toUri().getRawPath();
@@ -152,10 +154,7 @@ final class NativeFileDescriptor implements AutoCloseable {
         return Path.of("/proc/self/fd", Integer.toString(descriptor));
     }
 
-    /**
-     * Shares the blocks of another file (reflink), using no extra space; false if that is not
-     * possible.
-     */
+    /** Makes this file a reflink copy of the source. Returns false if that is not possible. */
     boolean cloneFrom(NativeFileDescriptor source) {
         return call(error ->
                 (int)
@@ -164,7 +163,7 @@ final class NativeFileDescriptor implements AutoCloseable {
                 == 0;
     }
 
-    /** Returns the offset of the next data, or -1 if only a hole follows. */
+    /** Returns the offset of the next data in a sparse file, or -1 if only a hole follows. */
     long seekData(long from) throws IOException {
         long found = seek(from, SEEK_DATA);
         if (found < 0 && found != -ENXIO) {
@@ -186,7 +185,7 @@ final class NativeFileDescriptor implements AutoCloseable {
         return call(error -> (long) LibcFunctions.LSEEK.invokeExact(error, descriptor, from, what));
     }
 
-    /** Sets the file size; any added range is a hole. */
+    /** Sets the file size. Growing the file allocates no disk space. */
     void resize(long size) throws IOException {
         long result =
                 call(error -> (int) LibcFunctions.FTRUNCATE.invokeExact(error, descriptor, size));

@@ -9,7 +9,7 @@ import java.nio.file.attribute.UserDefinedFileAttributeView;
 /**
  * Copies user extended attributes ({@code user.*}, xattr(7)).
  *
- * @param supported whether both file systems support them
+ * @param supported whether the source and target file systems both support them
  */
 record UserXattrCopier(boolean supported) {
 

@@ -54,8 +54,8 @@ public final class VolumeCopier {
     private final Set<DirectoryRef> removals = new HashSet<>();
 
     /**
-     * @param threads determines the number of concurrent copies
-     * @param lowOnDisk whether the node needs its remaining disk space for other purposes
+     * @param threads runs the copies and thereby limits their concurrency
+     * @param lowOnDisk whether the node is low on disk space, which aborts running copies
      * @param timeout how long to wait for a cancelled copy to stop
      */
     public VolumeCopier(Executor threads, BooleanSupplier lowOnDisk, Duration timeout) {
@@ -65,10 +65,10 @@ public final class VolumeCopier {
     }
 
     /**
-     * Returns whether the target holds a copy of the source; if not, starts or continues the copy.
-     * Does not block, so callers poll.
+     * Returns whether the target is a complete copy of the source. If not, starts the copy unless
+     * it is already running. Does not block, so callers must poll.
      *
-     * @throws IOException once, with the cause of the last failed attempt; the next call retries
+     * @throws IOException if the last attempt failed; the next call starts a new attempt
      */
     public synchronized boolean ensureCopied(DirectoryRef source, DirectoryRef target)
             throws IOException {
@@ -153,9 +153,9 @@ public final class VolumeCopier {
     }
 
     /**
-     * Removes a directory, including a partial copy.
+     * Removes a volume or snapshot directory, including any partial copy.
      *
-     * @throws BusyException while it is being copied to another one
+     * @throws BusyException if the directory is still in use by a copy
      */
     public void remove(DirectoryRef directoryRef) throws IOException {
         var own = beginRemoval(directoryRef);
@@ -171,7 +171,8 @@ public final class VolumeCopier {
     }
 
     /**
-     * Blocks new copies from or to the directory. Returns the copy that must stop first, if any.
+     * Blocks new copies from or to the directory. Cancels and returns any copy that is writing to
+     * it.
      */
     private synchronized @Nullable CopyTask beginRemoval(DirectoryRef directoryRef)
             throws BusyException {

@@ -27,6 +27,8 @@ record CsiCredentialSource(ConfigMapAndSecretSource configSource, TokenSource to
     private static final long HOUR = 3600;
 
     /**
+     * Returns the data of the referenced Secret, or an empty map if the reference is null.
+     *
      * @param what the name of the reference in error messages
      */
     Map<String, String> secrets(@Nullable SecretReference reference, String what)
@@ -55,7 +57,7 @@ record CsiCredentialSource(ConfigMapAndSecretSource configSource, TokenSource to
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     }
 
-    /** Returns an empty map if the driver requests no tokens. */
+    /** Returns the service account tokens that the driver requests, or an empty map if none. */
     Map<String, String> tokens(CsiVolume volume, CsiDriverPolicy rules) {
         if (rules.tokens().isEmpty()) {
             return Map.of();

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The settings of a driver's CSIDriver object, with upstream's defaults if there is none. Has no
- * side effects.
+ * The settings of a driver's CSIDriver object. Upstream's defaults apply if the object does not
+ * exist.
  *
- * @param spec null if there is no CSIDriver
+ * @param spec the CSIDriver's spec, or null if there is no CSIDriver
  */
 record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
 
@@ -29,7 +29,7 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
                 && (spec == null || !Boolean.FALSE.equals(spec.getAttachRequired()));
     }
 
-    /** Returns whether volumes must be republished because their contents change while Pods run. */
+    /** Returns whether the driver wants NodePublishVolume to be called again periodically. */
     boolean requiresRepublish() {
         return spec != null && Boolean.TRUE.equals(spec.getRequiresRepublish());
     }
@@ -45,8 +45,9 @@ record CsiDriverPolicy(@Nullable CSIDriverSpec spec) {
     }
 
     /**
-     * @throws PluginDriverException with upstream's message if the driver does not support the
-     *     volume's lifecycle mode
+     * Checks that the driver supports the volume's lifecycle mode (Persistent or Ephemeral).
+     *
+     * @throws PluginDriverException with upstream's message if it does not
      */
     void requireMode(CsiVolume volume) throws PluginDriverException {
         var mode = volume.inline() ? "Ephemeral" : "Persistent";

@@ -30,6 +30,8 @@ public final class CsiDriversStore {
     }
 
     /**
+     * Returns the registered driver with the given name.
+     *
      * @throws PluginDriverException with upstream's message if there is no such driver
      */
     RegisteredCsiDriver require(String name) throws PluginDriverException {

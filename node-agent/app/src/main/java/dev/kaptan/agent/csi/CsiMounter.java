@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 
 /**
  * Calls CSI drivers to mount and unmount the volumes of this node's Pods. Each request is recorded
- * on disk first, so it is completed or undone after a crash of the agent, driver or host. A hanging
- * driver blocks only the Pods that use its volumes.
+ * on disk first, so that it can be completed or undone after a crash of the agent, driver or host.
+ * A hanging driver blocks only the Pods that use its volumes.
  */
 public final class CsiMounter {
     private final KubeletDirectory kubelet;
@@ -80,7 +80,7 @@ public final class CsiMounter {
         return kubelet.contains(path);
     }
 
-    /** Returns whether the volume at a {@link #path} is ready for containers. */
+    /** Returns whether the volume at the given host path is published and ready for containers. */
     public boolean isReady(Path path) throws IOException {
         return CsiVolumeDirectory.of(path).isDone(node.boot());
     }
@@ -91,9 +91,9 @@ public final class CsiMounter {
     }
 
     /**
-     * Makes a volume ready for containers if it is not already.
+     * Stages and publishes a volume, unless it is already published.
      *
-     * @param ownership null if the Pod has no {@code fsGroup}
+     * @param ownership applies the Pod's {@code fsGroup}; null if the Pod has none
      * @throws IOException with the error of the driver or the attacher
      */
     public void publish(CsiVolume volume, @Nullable VolumeOwnershipChanger ownership)
@@ -227,8 +227,8 @@ public final class CsiMounter {
     }
 
     /**
-     * Returns the usage that the driver reports for the volume at a {@link #path}, or null if it
-     * reports none. Takes no lock, so a hanging driver cannot block the volume's release.
+     * Returns the usage that the driver reports for the volume at a host path, or null if it
+     * reports none. Takes no lock, so that a hanging call cannot block unmounting.
      */
     public @Nullable VolumeStats stats(Path path) throws IOException {
         var volumeDirectory = CsiVolumeDirectory.of(path);

@@ -26,7 +26,7 @@ record CsiNodeExpander(
     private static final String PENDING = "FileSystemResizePending";
     private static final String STORAGE = "storage";
 
-    /** Conditions of a claim that is being expanded. */
+    /** The condition types of a PersistentVolumeClaim that is being expanded. */
     private static final Set<String> RESIZE_CONDITIONS =
             Set.of(PENDING, "Resizing", "NodeResizeError");
 
@@ -67,7 +67,7 @@ record CsiNodeExpander(
                         .formatted(volume.name(), node));
     }
 
-    /** Does nothing if the driver lacks the EXPAND_VOLUME capability. */
+    /** Calls NodeExpandVolume, unless the driver lacks the EXPAND_VOLUME capability. */
     private void expand(CsiVolume volume, long bytes) throws IOException {
         var driver = drivers.require(volume.driver());
         var requests = new CsiRequestFactory(volume, driver.capabilities(), null, Map.of());

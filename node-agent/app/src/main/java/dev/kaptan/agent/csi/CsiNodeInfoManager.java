@@ -71,7 +71,7 @@ final class CsiNodeInfoManager {
         var annotations = node.getMetadata().getAnnotations();
         try {
             var text = annotations == null ? null : annotations.get(NODE_IDS);
-            // The annotation may also be the JSON text "null".
+            // readValue returns null if the annotation is the JSON literal "null".
             Map<String, String> ids =
                     text == null ? null : JsonMapper.shared().readValue(text, STRING_MAP);
             return ids == null ? new TreeMap<>() : ids;

@@ -32,7 +32,8 @@ public final class CsiRegistrationHandler implements PluginHandler {
     private @Nullable String reportedNodeUid;
 
     /**
-     * @param node supplies the UID of this node's Node object, or null before it exists
+     * @param node supplies the UID of this node's Node object, or null if the Node does not exist
+     *     yet
      */
     public CsiRegistrationHandler(
             PluginSocketClient sockets,
@@ -53,8 +54,8 @@ public final class CsiRegistrationHandler implements PluginHandler {
     }
 
     /**
-     * Publishes any unreported driver information. Must be called every few seconds; returns false
-     * while the Node does not exist.
+     * Writes pending driver and volume changes to the Node and CSINode. Must be called every few
+     * seconds. Returns false if the Node does not exist.
      */
     public boolean syncNodeInfo() {
         var uid = node.get();

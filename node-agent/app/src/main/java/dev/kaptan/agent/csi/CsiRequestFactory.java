@@ -49,7 +49,9 @@ record CsiRequestFactory(
     }
 
     /**
-     * @param staged "" for a volume that is not staged
+     * Builds the NodePublishVolume request.
+     *
+     * @param staged the staging path, or "" if the volume is not staged
      * @param context the Pod information for the driver
      */
     NodePublishVolumeRequest publish(
@@ -100,7 +102,7 @@ record CsiRequestFactory(
         return mount.build();
     }
 
-    /** Upstream uses the volume's first access mode. */
+    /** Returns the CSI access mode. Like upstream, uses only the volume's first access mode. */
     private AccessMode.Mode mode() {
         boolean supportsMultiWriter = capabilities.contains(RPC.Type.SINGLE_NODE_MULTI_WRITER);
         var mode =

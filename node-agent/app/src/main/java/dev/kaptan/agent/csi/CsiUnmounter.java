@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Unpublishes and unstages CSI volumes using only the records on disk, because the Pod may no
- * longer be known.
+ * Unpublishes and unstages CSI volumes. Uses only the {@code vol_data.json} files on disk, because
+ * the Pod object may already be gone.
  *
  * @param boot the host's boot ID
  */
@@ -77,8 +77,8 @@ record CsiUnmounter(
     }
 
     /**
-     * Returns the volume's driver; null if it is not registered and a reboot has already unmounted
-     * the volume.
+     * Returns the volume's driver. A missing driver is an error, unless a reboot has already
+     * unmounted the volume; the result is then null.
      */
     private @Nullable RegisteredCsiDriver driver(CsiVolumeData volumeData) throws IOException {
         return volumeData.boot().equals(boot)

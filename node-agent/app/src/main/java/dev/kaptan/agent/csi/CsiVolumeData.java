@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The contents of {@code vol_data.json}: what the agent requested from a driver for one volume
- * directory. The file has upstream's keys, which some drivers read, and a few more.
+ * The contents of {@code vol_data.json}, which records the agent's request to a CSI driver for one
+ * volume. The file has upstream's keys, which some drivers read, plus some of its own.
  *
  * @param name the name of the PersistentVolume or of the Pod's volume
  * @param inline whether it is an inline ephemeral volume
  * @param attachment the name of the required VolumeAttachment, or ""
  * @param boot the host's boot ID at the time of the request
  * @param done whether the driver has completed the request
- * @param mounted whether the path was a mount point at that time
+ * @param mounted whether the volume's path was a mount point when the request completed
  */
 record CsiVolumeData(
         String driver,

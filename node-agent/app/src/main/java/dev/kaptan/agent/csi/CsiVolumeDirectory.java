@@ -18,17 +18,17 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The directory of one CSI volume. It holds the driver's mount point and the agent's record of the
- * request, which is written before the driver is called.
+ * The directory of one CSI volume. It holds the driver's mount point and {@code vol_data.json},
+ * which the agent writes before it calls the driver.
  *
  * @param directory the volume's directory
- * @param mountName the name of the entry that the driver creates in it
+ * @param mountName the file name of the mount point that the driver creates
  */
 record CsiVolumeDirectory(Path directory, String mountName) {
     private static final String DATA_FILE = "vol_data.json";
     private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
 
-    /** Returns the volume directory for a result of {@link #path}. */
+    /** Returns the volume directory that contains the given mount point. */
     static CsiVolumeDirectory of(Path path) {
         return new CsiVolumeDirectory(path.resolveSibling(""), path.getFileName().toString());
     }
@@ -38,7 +38,7 @@ record CsiVolumeDirectory(Path directory, String mountName) {
         return directory.resolve(mountName);
     }
 
-    /** Returns null if the record is missing or unreadable. */
+    /** Reads {@code vol_data.json}. Returns null if the file is missing or malformed. */
     @Nullable CsiVolumeData read() throws IOException {
         try {
             var text = Files.readString(directory.resolve(DATA_FILE));
@@ -54,7 +54,9 @@ record CsiVolumeDirectory(Path directory, String mountName) {
                 JsonMapper.shared().writeValueAsString(volumeData.toMap()));
     }
 
-    /** Returns whether the driver has completed the request and it is still in effect. */
+    /**
+     * Returns whether the driver has set up the volume, and no reboot or unmount has undone that.
+     */
     boolean isDone(String boot) throws IOException {
         var volumeData = read();
         return volumeData != null
@@ -72,8 +74,8 @@ record CsiVolumeDirectory(Path directory, String mountName) {
     }
 
     /**
-     * Removes the directory after the driver has released the volume. Removes only an empty
-     * directory, or the empty file of a block device: anything else could be user data.
+     * Removes the directory after the driver has released the volume. Fails if the mount point is
+     * still mounted or not empty, because it could contain user data.
      */
     void remove() throws IOException {
         if (isMounted()) {

@@ -16,7 +16,7 @@ final class CsiVolumeStatsReader {
 
     private CsiVolumeStatsReader() {}
 
-    /** Returns null if the driver does not provide volume stats. */
+    /** Returns the volume's usage, or null if the driver does not provide volume stats. */
     static @Nullable VolumeStats of(
             RegisteredCsiDriver driver,
             KubeletDirectory kubelet,
@@ -38,7 +38,7 @@ final class CsiVolumeStatsReader {
         return stats(driver.call(stub -> stub.nodeGetVolumeStats(request.build())));
     }
 
-    /** Returns null if the response contains no usage. */
+    /** Converts the driver's response. Returns null if it contains no usage. */
     private static @Nullable VolumeStats stats(NodeGetVolumeStatsResponse response) {
         var bytes = usage(response, Unit.BYTES);
         var inodes = usage(response, Unit.INODES);

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The directory that Pods see as {@code /var/lib/kubelet}, where CSI driver manifests expect it.
- * Each node has its own, so nodes and other kubelets on the same host do not conflict. It holds
- * sockets and mounts, never volume data.
+ * The directory that Pods see as {@code /var/lib/kubelet}, the path that CSI driver manifests
+ * expect. Each node has its own, so that several nodes or kubelets on one host do not conflict. It
+ * holds sockets and mounts, never volume data.
  */
 public final class KubeletDirectory {
 
@@ -35,13 +35,15 @@ public final class KubeletDirectory {
     private final Path root;
 
     /**
-     * @param root its path on the host
+     * @param root the directory's path on the host
      */
     public KubeletDirectory(Path root) {
         this.root = root.toAbsolutePath().normalize();
     }
 
-    /** Creates the directories that manifests expect, inaccessible to other users. */
+    /**
+     * Creates this directory, private to the agent, and the subdirectories that CSI drivers expect.
+     */
     public void create() throws IOException {
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root.resolveSibling(""));
@@ -53,7 +55,9 @@ public final class KubeletDirectory {
         }
     }
 
-    /** Translates a path from a manifest or a driver to the host path. */
+    /**
+     * Maps a path under {@code /var/lib/kubelet} to this directory. Returns other paths unchanged.
+     */
     public Path toHostPath(Path named) {
         var path = named.normalize();
         return path.startsWith(STANDARD_PATH)
@@ -118,7 +122,9 @@ public final class KubeletDirectory {
         return name;
     }
 
-    /** Returns the directories in which a Pod's volumes were, or were about to be, published. */
+    /**
+     * Returns the publish directories of a Pod's volumes, including incompletely published ones.
+     */
     List<CsiVolumeDirectory> publishedOf(String podUid) throws IOException {
         var places = new ArrayList<CsiVolumeDirectory>();
         for (var name :

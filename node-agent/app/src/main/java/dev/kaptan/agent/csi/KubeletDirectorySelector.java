@@ -22,18 +22,19 @@ public final class KubeletDirectorySelector {
     private KubeletDirectorySelector() {}
 
     /**
-     * Creates the configured directory, or keeps the previous one while it still contains volumes.
+     * Creates and returns the configured kubelet directory. Returns the previously used one instead
+     * while it still contains volumes.
      *
      * @param data the agent's data directory
-     * @param desired null for {@code kubelet} in the data directory
+     * @param desired the configured directory; null for {@code kubelet} in the data directory
      */
     public static KubeletDirectory select(Path data, @Nullable Path desired) throws IOException {
         var usual = absolute(data.resolve("kubelet"));
         var chosen = desired == null ? usual : absolute(desired);
         var noted = readRecorded(data);
         var before = noted == null ? usual : noted;
-        // Keeps the previous directory while it has volumes. Without a record (older agents), a
-        // configured directory that has volumes wins.
+        // Keep the previous directory while it has volumes. Older agents did not record their
+        // directory; in that case, prefer the configured one if it has volumes.
         boolean stays = hasVolumes(before) && (noted != null || !hasVolumes(chosen));
         var place = stays ? before : chosen;
         if (!place.equals(chosen)) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.UnaryOperator;
 
 /**
- * The node's access to storage-related API objects. Calls block. Each change is a pure function
- * that is reapplied after a conflict; nothing is written if it changes nothing.
+ * The node's access to storage-related API objects. Calls block. Update methods take a pure
+ * function, which they reapply after a conflict. They skip the write if nothing changes.
  */
 public interface StorageApi {
 

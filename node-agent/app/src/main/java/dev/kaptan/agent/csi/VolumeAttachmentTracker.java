@@ -23,14 +23,15 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
- * Coordinates volume attachment with the controllers. The node first reports a volume as in use,
- * then checks that it is attached; a controller first reports it as detached, then checks that it
- * is not in use. A mounted volume is therefore never detached.
+ * Coordinates volume attachment with the attach/detach controller. The node reports a volume as in
+ * use before it checks that the volume is attached. The controller reports a volume as detached
+ * before it checks that the volume is unused. This ordering ensures that a mounted volume is never
+ * detached.
  */
 public final class VolumeAttachmentTracker {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeAttachmentTracker.class);
 
-    /** The same timeout as the kubelet's. */
+    /** How long to wait for a volume to be attached; the same as in the kubelet. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Backoff POLL_BACKOFF =
@@ -48,11 +49,11 @@ public final class VolumeAttachmentTracker {
     }
 
     /**
-     * Waits until a volume that is already recorded on disk is attached, and returns the publish
-     * context for its driver.
+     * Waits until a volume is attached, and returns its publish context. The volume's {@code
+     * vol_data.json} must already exist.
      *
      * @param stillDesired whether the Pod still needs the volume
-     * @throws IOException with the reason it is not attached
+     * @throws IOException with the reason why the volume is not attached
      */
     Map<String, String> await(CsiVolumeData volume, BooleanSupplier stillDesired)
             throws IOException {
@@ -108,12 +109,12 @@ public final class VolumeAttachmentTracker {
         }
     }
 
-    /** Signals that the volume records on disk have changed. */
+    /** Signals that the set of volumes in use has changed and must be reported. */
     void markDirty() {
         dirty = true;
     }
 
-    /** Updates the Node's {@code volumesInUse} if the records have changed. */
+    /** Updates the Node's {@code volumesInUse} if {@link #markDirty} was called. */
     void reportIfDirty() {
         if (!dirty) {
             return;

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
  * The checkpointed preparation state of one ResourceClaim.
  *
  * @param allocation identifies the devices allocated to the claim
- * @param pods UIDs of the Pods that use it on this node
- * @param parts one entry per driver
- * @param boot the boot ID under which {@code parts} were prepared; "" while they are not prepared
+ * @param pods the UIDs of the Pods on this node that use the claim
+ * @param parts the prepared devices, one entry per driver
+ * @param boot the host's boot ID when the devices were prepared; "" if they are not prepared
  */
 record ClaimInfo(
         String namespace,
@@ -26,7 +26,7 @@ record ClaimInfo(
     /**
      * A prepared device.
      *
-     * @param requests the claim's requests that it serves; empty for all
+     * @param requests the names of the claim's requests that the device satisfies; empty for all
      * @param cdi its CDI device names
      */
     record PreparedDevice(List<String> requests, List<String> cdi) {
@@ -40,7 +40,7 @@ record ClaimInfo(
         }
     }
 
-    /** Returns the claim's namespace and name; a recreated claim has the same key. */
+    /** Returns the cache key: the claim's namespace and name, without its UID. */
     String key() {
         return key(namespace, name);
     }

@@ -28,7 +28,7 @@ final class ClaimInfoCache {
     private final Path directory;
     private final Map<String, ClaimInfo> all = new ConcurrentHashMap<>();
 
-    /** Loads the checkpoints of the previous agent. */
+    /** Loads the checkpoints that were written before the agent restarted. */
     ClaimInfoCache(Path directory) {
         this.directory = directory;
         if (Files.isDirectory(directory)) {

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 
 /**
  * Prepares and unprepares the DRA devices of this node's Pods. Each request is recorded on disk
- * first, so it is completed or undone after a crash of the agent or driver. A hanging driver blocks
- * only the Pods that use its claims.
+ * first, so that it can be completed or undone after a crash of the agent or driver. A hanging
+ * driver blocks only the Pods that use its claims.
  */
 public final class DraManager {
     private final ClaimInfoCache claimInfos;
@@ -48,10 +48,10 @@ public final class DraManager {
     }
 
     /**
-     * Prepares the devices of all of a Pod's claims if necessary. Validates all claims before
-     * calling any driver, so that a Pod that may never use them can be removed immediately.
+     * Prepares the devices of all of a Pod's claims, unless they are already prepared. Validates
+     * all claims before calling any driver, so that a Pod with an invalid claim needs no cleanup.
      *
-     * @throws IOException with the problem of a claim or the driver's error
+     * @throws IOException if a claim is invalid or a driver fails
      */
     public void prepare(Pod pod) throws IOException {
         var uid = PodAccessors.uid(pod);
@@ -104,8 +104,8 @@ public final class DraManager {
     }
 
     /**
-     * Fails if an older claim or allocation of the same name is still prepared, as after a Pod was
-     * force-deleted.
+     * Fails if an older claim with the same name, or an older allocation of this claim, is still
+     * prepared. This can happen after a Pod is force-deleted.
      */
     private static void requireSame(ClaimInfo fresh, @Nullable ClaimInfo before)
             throws PluginDriverException {
@@ -122,7 +122,7 @@ public final class DraManager {
     }
 
     /**
-     * Adds the devices of a container of a prepared Pod to its spec.
+     * Adds a container's DRA devices to its runtime spec. The Pod must already be prepared.
      *
      * @throws PodConfigException if a device cannot be provided on this node
      */

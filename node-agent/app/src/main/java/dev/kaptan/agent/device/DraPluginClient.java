@@ -11,6 +11,6 @@ interface DraPluginClient {
     /** Prepares the devices of a ResourceClaim. */
     List<PreparedDevice> prepare(ClaimInfo info) throws IOException;
 
-    /** Undoes {@link #prepare}, even if that failed. */
+    /** Unprepares the devices of a ResourceClaim. Also called after a failed {@link #prepare}. */
     void unprepare(ClaimInfo info) throws IOException;
 }

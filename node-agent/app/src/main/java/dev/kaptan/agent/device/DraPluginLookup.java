@@ -8,7 +8,7 @@ import java.util.List;
 /** Looks up DRA drivers by name. */
 public abstract class DraPluginLookup {
 
-    /** For simulated nodes: every device is prepared immediately. */
+    /** A lookup for simulated nodes, whose drivers succeed immediately without doing anything. */
     public static final DraPluginLookup SIMULATED =
             new DraPluginLookup() {
                 @Override
@@ -26,6 +26,8 @@ public abstract class DraPluginLookup {
             };
 
     /**
+     * Returns the client for the driver with the given name.
+     *
      * @throws PluginDriverException with upstream's message if there is no such driver
      */
     abstract DraPluginClient require(String name) throws PluginDriverException;

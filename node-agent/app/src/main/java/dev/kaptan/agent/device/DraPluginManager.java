@@ -11,8 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The DRA drivers that are registered on this node. During an upgrade two may have the same name;
- * the newer one is called.
+ * The DRA drivers that are registered on this node. If two have the same name, as during an
+ * upgrade, the newer one is used.
  */
 public final class DraPluginManager extends DraPluginLookup implements PluginHandler {
 
@@ -29,9 +29,6 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
     private final Duration timeout;
     private final List<RegisteredDraPlugin> all = new CopyOnWriteArrayList<>();
 
-    /**
-     * @param timeout the timeout for each driver call
-     */
     public DraPluginManager(
             PluginSocketClient sockets, ResourceSliceWiper slices, Duration timeout) {
         this.sockets = sockets;
@@ -82,7 +79,10 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
         return all.stream().anyMatch(driver -> driver.name().equals(name));
     }
 
-    /** Deletes the ResourceSlices of drivers that are gone. Must be called every few seconds. */
+    /**
+     * Deletes the ResourceSlices of drivers that are no longer registered. Must be called every few
+     * seconds.
+     */
     public void cleanUpSlices() {
         slices.wipeDue(this::isRegistered);
     }

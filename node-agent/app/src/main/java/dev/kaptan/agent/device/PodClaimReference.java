@@ -18,14 +18,16 @@ import java.util.Map;
 /**
  * A ResourceClaim that a Pod uses.
  *
- * @param name the name that the Pod's containers use; null for the claim that covers their extended
- *     resources (KEP-5004)
+ * @param name the name by which containers refer to the claim; null for the claim that backs the
+ *     Pod's extended resources (KEP-5004)
  * @param claim the name of the ResourceClaim object
- * @param generated whether it was generated for this Pod
+ * @param generated whether the claim was generated for this Pod
  */
 record PodClaimReference(@Nullable String name, String claim, boolean generated) {
 
     /**
+     * Returns the ResourceClaims that a Pod uses.
+     *
      * @throws PluginDriverException with upstream's message if a claim has not been created yet
      */
     static List<PodClaimReference> of(Pod pod) throws PluginDriverException {
@@ -51,7 +53,7 @@ record PodClaimReference(@Nullable String name, String claim, boolean generated)
         return pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
     }
 
-    /** Returns the claim's requests whose devices a container gets; "" stands for all requests. */
+    /** Returns the names of this claim's requests that a container uses; "" means all requests. */
     List<String> requests(Pod pod, Container container) {
         if (name == null) {
             return extendedRequests(pod, container);

@@ -13,17 +13,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Deletes the ResourceSlices of drivers that do not register again, so that no Pod is allocated
- * devices that cannot be prepared. As in the kubelet, drivers get a delay to re-register, also
- * after an agent restart.
+ * Deletes the ResourceSlices of unregistered drivers, so that Pods are not allocated devices that
+ * cannot be prepared. As in the kubelet, a driver first gets time to register again. The same delay
+ * applies after an agent restart.
  */
 public final class ResourceSliceWiper {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceSliceWiper.class);
 
-    /** The same delay as the kubelet's. */
+    /** How long a driver has to register again; the same as in the kubelet. */
     static final Duration WIPING_DELAY = Duration.ofSeconds(30);
 
-    /** Stands for every driver that has not registered since the agent started. */
+    /** A placeholder name for all drivers that have not registered since the agent started. */
     private static final String ALL = "";
 
     private final DraApi api;
@@ -36,7 +36,7 @@ public final class ResourceSliceWiper {
         scheduleWipe(ALL);
     }
 
-    /** Schedules the wipe for a driver that has deregistered and may return. */
+    /** Schedules the deletion of a driver's ResourceSlices, unless it registers again in time. */
     void scheduleWipe(String driver) {
         due.put(driver, clock.instant().plus(WIPING_DELAY));
     }

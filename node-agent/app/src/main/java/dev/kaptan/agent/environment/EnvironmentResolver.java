@@ -37,8 +37,10 @@ public final class EnvironmentResolver {
     }
 
     /**
-     * @param services the variables of the Services visible to the Pod; the container's own take
-     *     precedence
+     * Returns the environment variables of a container.
+     *
+     * @param services the variables of the Services visible to the Pod; the container's variables
+     *     override them
      * @throws PodConfigException if a required reference cannot be resolved
      */
     public Map<String, String> of(

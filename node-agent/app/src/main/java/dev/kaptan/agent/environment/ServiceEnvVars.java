@@ -19,9 +19,9 @@ public final class ServiceEnvVars {
     private ServiceEnvVars() {}
 
     /**
-     * Returns the variables for the Services in the Pod's namespace, unless {@code
-     * enableServiceLinks} is false, and for {@code kubernetes} in the {@code default} namespace,
-     * unless the Pod's namespace has a Service of that name.
+     * Returns the Service variables for a Pod. They cover the Services in its namespace, unless
+     * {@code enableServiceLinks} is false. They also cover {@code default/kubernetes}, unless a
+     * Service of that name in the Pod's namespace overrides it.
      */
     public static Map<String, String> of(Pod pod, Collection<Service> services) {
         var seen = new TreeMap<String, Service>();

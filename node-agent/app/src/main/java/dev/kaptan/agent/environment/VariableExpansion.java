@@ -14,8 +14,8 @@ import java.util.Map;
 public final class VariableExpansion {
 
     /**
-     * Rejects only what could never run: Linux limits a program's arguments and variables to 6 MiB
-     * in total.
+     * The limit on the expanded length. It exceeds Linux's 6 MiB limit on a program's arguments and
+     * environment, so it rejects only containers that could never start.
      */
     private static final long MAX_TOTAL_LENGTH = 8L << 20;
 
@@ -34,9 +34,10 @@ public final class VariableExpansion {
     }
 
     /**
-     * Adds to the total length of arguments or variables, which repeated references can inflate.
+     * Adds the lengths of the texts to a running total. Guards against huge expansions from
+     * repeated references.
      *
-     * @throws PodConfigException if the total exceeds what a program can receive
+     * @throws PodConfigException if the total exceeds {@link #MAX_TOTAL_LENGTH}
      */
     static long addChecked(long length, Collection<String> texts) {
         long sum = length + texts.stream().mapToLong(String::length).sum();
@@ -47,7 +48,9 @@ public final class VariableExpansion {
     }
 
     /**
-     * @throws PodConfigException if the result exceeds what a program can receive
+     * Expands the variable references in a text.
+     *
+     * @throws PodConfigException if the result is too long to pass to a program
      */
     public static String expand(String text, Map<String, String> variables) {
         var out = new StringBuilder(text.length());

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Counts the threads of containers, which are identified by the container ID in their cgroup name.
+ * Counts the threads of each container. Processes are mapped to containers by the container ID in
+ * their cgroup path.
  *
- * @param procDir {@code /proc}
+ * @param procDir the path of {@code /proc}
  */
 public record ContainerThreadCounter(Path procDir) {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
@@ -35,7 +36,7 @@ public record ContainerThreadCounter(Path procDir) {
                 threads.merge(id.group(), tasks.count(), Long::sum);
             }
         } catch (IOException ended) {
-            // the process has exited and uses no PIDs
+            // The process has exited and no longer uses any PIDs.
         }
     }
 }

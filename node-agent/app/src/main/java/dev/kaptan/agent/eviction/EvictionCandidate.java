@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A Pod that could be evicted, with its resource usage.
+ * A Pod that could be evicted, with its usage of the starved resource in bytes, inodes or PIDs.
  *
- * @param request its request for the starved resource, in bytes
- * @param usage bytes used by its containers, by name
- * @param volumes bytes in its volumes
+ * @param request the Pod's request for the resource
+ * @param usage the usage of each container, by name
+ * @param volumes the usage of the Pod's volumes
  */
 record EvictionCandidate(Pod pod, long request, Map<String, Long> usage, long volumes) {
 
@@ -24,8 +24,8 @@ record EvictionCandidate(Pod pod, long request, Map<String, Long> usage, long vo
     }
 
     /**
-     * Ranks Pods for eviction as upstream does: by whether usage exceeds requests, then by lower
-     * priority, then by the largest excess. Critical Pods are excluded.
+     * Ranks Pods for eviction as upstream does: Pods whose usage exceeds their requests come first,
+     * then lower priority, then larger usage above requests. Critical Pods are excluded.
      */
     static List<EvictionCandidate> ranked(Collection<EvictionCandidate> all) {
         return all.stream()

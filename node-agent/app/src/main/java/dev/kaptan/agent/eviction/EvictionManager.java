@@ -32,8 +32,8 @@ public final class EvictionManager {
     static final Duration HARD_EVICTION_GRACE = Duration.ofSeconds(1);
 
     /**
-     * A Pod that uses less disk is not evicted, because that would free nothing. Upstream evicts
-     * all Pods in turn when something else has filled the disk.
+     * The minimum disk usage for a Pod to be evicted under disk pressure. Upstream has no minimum,
+     * so it evicts every Pod when something else has filled the disk.
      */
     private static final long MIN_RECLAIMABLE_BYTES = 1 << 20;
 

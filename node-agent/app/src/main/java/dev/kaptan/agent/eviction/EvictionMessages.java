@@ -7,7 +7,7 @@ import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import java.util.function.ToLongFunction;
 
-/** Formats upstream's eviction messages, each of which ends with a space. */
+/** Formats eviction messages exactly as upstream does, including the trailing space. */
 final class EvictionMessages {
     private static final String[] UNITS = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
 
@@ -49,8 +49,8 @@ final class EvictionMessages {
     }
 
     /**
-     * Formats the threshold. As upstream, a percentage is formatted as bytes even for inodes and
-     * PIDs.
+     * Formats a threshold as a quantity. Like upstream, uses binary units for a percentage
+     * threshold, even for inodes and PIDs.
      */
     private static String thresholdQuantity(
             EvictionThreshold threshold, SignalObservation observation) {

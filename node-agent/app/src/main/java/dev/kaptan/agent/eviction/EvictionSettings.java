@@ -26,7 +26,10 @@ public record EvictionSettings(
         Duration evictionMaxPodGracePeriod,
         Duration evictionPressureTransitionPeriod) {
 
-    /** Volume copies and image unpacking stop this many bytes before an eviction threshold. */
+    /**
+     * Volume copies and image unpacking are aborted when free space is within this many bytes of an
+     * eviction threshold.
+     */
     private static final long COPY_HEADROOM_BYTES = 512L << 20;
 
     /** Validates the thresholds. */
@@ -37,14 +40,14 @@ public record EvictionSettings(
     }
 
     /**
-     * Returns whether the directory's disk, which may also hold the images, is close to an eviction
+     * Returns whether the directory's free space is close to a nodefs or imagefs eviction
      * threshold.
      */
     public boolean isLowOnDisk(Path directory) {
         return isLowOnDisk(directory, 0);
     }
 
-    /** Like {@link #isLowOnDisk(Path)}, after the given number of bytes is added. */
+    /** Like {@link #isLowOnDisk(Path)}, assuming that {@code more} additional bytes are written. */
     public boolean isLowOnDisk(Path directory, long more) {
         var observation = SignalObserver.disk(directory);
         var soon =

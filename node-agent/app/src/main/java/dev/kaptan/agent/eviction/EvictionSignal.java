@@ -9,10 +9,10 @@ public enum EvictionSignal {
     /** The PIDs still available for processes and threads. */
     PIDS("pid.available", "pids", PressureCondition.PID_PRESSURE),
 
-    /** The file system of the agent's data: Pod volumes and, with a CRI runtime, container logs. */
+    /** The free space for the agent's data: Pod volumes and, with a CRI runtime, container logs. */
     NODE_DISK("nodefs.available", "ephemeral-storage", PressureCondition.DISK_PRESSURE),
 
-    /** The file system of the engine's images, often the same as the node's. */
+    /** The free space for container images, often on the same file system as the agent's data. */
     IMAGE_DISK("imagefs.available", "ephemeral-storage", PressureCondition.DISK_PRESSURE),
 
     /** The free inodes of the node file system. */
@@ -66,7 +66,7 @@ public enum EvictionSignal {
         return this == PIDS || this == NODE_INODES || this == IMAGE_INODES;
     }
 
-    /** Returns upstream's name of the resource that Pods consume. */
+    /** Returns the name of the starved resource in eviction messages, such as {@code memory}. */
     String resource() {
         return resource;
     }

@@ -4,7 +4,7 @@ import dev.kaptan.agent.image.ImageGarbageCollector;
 
 import java.util.function.BiConsumer;
 
-/** Keeps free space on the image file system, like the kubelet's image garbage collection. */
+/** Frees space on the image file system, like the kubelet's image garbage collection. */
 public final class ImageGcManager {
     private final ImageGarbageCollector images;
     private final SignalObserver observer;
@@ -57,7 +57,7 @@ public final class ImageGcManager {
         }
     }
 
-    /** Removes all removable images, to avoid evicting a Pod. */
+    /** Removes all unused images that may be removed. Returns whether any space was freed. */
     boolean deleteUnusedImages() {
         return images.free(Long.MAX_VALUE) > 0;
     }

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The eviction thresholds that a node has crossed, and since when. Immutable: each sync derives the
- * next state from the last.
+ * The eviction thresholds that a node has crossed, and since when. Immutable: each sync creates a
+ * new state.
  *
  * @param met the crossed thresholds, with the time each was first crossed
- * @param lastObserved when each condition was last observed
+ * @param lastObserved when each pressure condition was last observed
  */
 record NodePressureState(
         Map<EvictionThreshold, Instant> met, Map<PressureCondition, Instant> lastObserved) {

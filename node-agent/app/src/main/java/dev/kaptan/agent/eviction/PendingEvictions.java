@@ -23,7 +23,7 @@ public final class PendingEvictions {
     private final Map<String, PodEviction> byUid = new ConcurrentHashMap<>();
 
     /**
-     * @param wake receives the UID of each Pod to evict
+     * @param wake triggers a sync of the Pod with the given UID, so that its worker evicts it
      */
     public PendingEvictions(Consumer<String> wake, PodEventSink events) {
         this.wake = wake;

@@ -32,9 +32,9 @@ public final class PodUsageCollector {
     private final ContainerThreadCounter threads;
 
     /**
-     * @param observed the runtime state of a Pod, by UID
-     * @param emptyDirs bytes in disk-backed emptyDir volumes, by name
-     * @param emptyDirFiles the number of files in them
+     * @param observed returns the runtime state of a Pod, by UID
+     * @param emptyDirs returns the bytes in a Pod's disk-backed emptyDir volumes, by volume name
+     * @param emptyDirFiles returns the number of files in those volumes, by volume name
      */
     public PodUsageCollector(
             ContainerRuntime runtime,
@@ -49,7 +49,10 @@ public final class PodUsageCollector {
         this.threads = threads;
     }
 
-    /** Skips Pods that cannot be measured, so that they do not block the eviction of others. */
+    /**
+     * Measures each Pod's usage of the starved resource. Skips Pods that cannot be measured, so
+     * that they do not block the eviction of others.
+     */
     List<EvictionCandidate> candidates(Collection<Pod> pods, EvictionSignal signal) {
         Function<Pod, EvictionCandidate> measure =
                 switch (signal) {
@@ -101,8 +104,9 @@ public final class PodUsageCollector {
     }
 
     /**
-     * @param withContainers whether to measure containers too, which can be expensive for the
-     *     engine
+     * Measures a Pod's ephemeral storage usage.
+     *
+     * @param withContainers whether to include container file systems, which can be slow to measure
      */
     PodStorageUsage storage(Pod pod, boolean withContainers) {
         var usage =

@@ -20,8 +20,9 @@ public final class SignalObserver {
     private volatile @Nullable Path imageDirectory;
 
     /**
-     * @param procDir {@code /proc}
-     * @param images the engine's image directory; null if it is unknown or not on this host
+     * @param procDir the path of {@code /proc}
+     * @param images supplies the engine's image directory, or null if it is unknown or not on this
+     *     host
      */
     public SignalObserver(Path procDir, Path dataDir, Supplier<@Nullable Path> images) {
         this.procDir = procDir;
@@ -30,7 +31,7 @@ public final class SignalObserver {
     }
 
     /**
-     * Omits signals that cannot be read.
+     * Returns the current value of each eviction signal, omitting those that cannot be read.
      *
      * @throws dev.kaptan.runtime.ContainerRuntimeException if the runtime must be queried and does
      *     not respond
@@ -56,7 +57,9 @@ public final class SignalObserver {
         return observations;
     }
 
-    /** Observes the image file system, or the agent's data directory if that is unknown. */
+    /**
+     * Observes the image file system. If its location is unknown, uses the agent's data directory.
+     */
     SignalObservation imageFs() {
         return disk(images());
     }

@@ -19,14 +19,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Evicts Pods that exceed their ephemeral storage limits, regardless of free space. It runs
- * separately, because measuring user files can take arbitrarily long and must not delay
- * node-pressure eviction.
+ * Evicts Pods that exceed their ephemeral storage limits, regardless of free space. Runs separately
+ * from node-pressure eviction, because measuring a Pod's files can take arbitrarily long.
  */
 public final class StorageLimitEnforcer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageLimitEnforcer.class);
 
-    /** A Pod is not measured again for this multiple of the time its measurement took. */
+    /** After measuring a Pod, wait this many times as long as it took before measuring again. */
     private static final int COOLDOWN_FACTOR = 50;
 
     private final PodUsageCollector usages;

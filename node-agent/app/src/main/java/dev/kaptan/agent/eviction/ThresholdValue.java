@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 /**
  * An absolute quantity, such as {@code 100Mi}, or a percentage, such as {@code 10%}.
  *
- * @param amount 0 if a percentage is given
- * @param fraction between 0 and 1
+ * @param amount the absolute quantity, or 0 for a percentage
+ * @param fraction the percentage as a value between 0 and 1
  */
 record ThresholdValue(long amount, double fraction) {
     static final ThresholdValue ZERO = new ThresholdValue(0, 0);

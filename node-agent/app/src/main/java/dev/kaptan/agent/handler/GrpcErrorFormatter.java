@@ -23,7 +23,7 @@ public final class GrpcErrorFormatter {
         return name.toString();
     }
 
-    /** Prefers the cause's message, which holds the reason for a connection failure. */
+    /** Returns the error text. Prefers the cause's message, which explains a connection failure. */
     private static String description(Status status) {
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null

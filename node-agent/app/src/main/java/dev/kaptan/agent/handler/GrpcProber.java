@@ -26,7 +26,8 @@ final class GrpcProber {
     private static final int SERVING = 1;
 
     /**
-     * The protocol's messages have one field each, so protobuf's wrapper types can represent them.
+     * The Health/Check method. Its request and response have one field each, so protobuf's wrapper
+     * types can replace generated classes.
      */
     private static final MethodDescriptor<StringValue, Int32Value> CHECK =
             MethodDescriptor.<StringValue, Int32Value>newBuilder()

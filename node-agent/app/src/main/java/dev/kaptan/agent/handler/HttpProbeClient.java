@@ -18,8 +18,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Sends one GET request over a dedicated connection. The JDK's clients pool connections and forbid
- * the {@code Host} header, which probes may set.
+ * Sends one GET request over a dedicated connection. The JDK's clients are unsuitable: they pool
+ * connections and forbid the {@code Host} header, which probes may set.
  */
 final class HttpProbeClient {
 
@@ -37,7 +37,9 @@ final class HttpProbeClient {
     record ResponseHead(int code, @Nullable String location) {}
 
     /**
-     * @param deadline the deadline for the response, in {@link System#nanoTime()} units
+     * Sends a GET request and reads the response status and headers.
+     *
+     * @param deadline the deadline for the response, as a {@link System#nanoTime()} value
      */
     static ResponseHead get(HttpUrl url, Map<String, String> headers, long deadline)
             throws IOException {
@@ -111,7 +113,7 @@ final class HttpProbeClient {
         return Integer.parseInt(status.group(1));
     }
 
-    /** As upstream, probes do not verify certificates: most are self-signed. */
+    /** Starts TLS without verifying the certificate, as upstream's probes do. */
     private static Socket startTls(Socket plain, HttpUrl url) throws IOException {
         try {
             var context = SSLContext.getInstance("TLS");

@@ -75,10 +75,7 @@ final class HttpProber {
         }
     }
 
-    /**
-     * Returns the probe's headers plus the defaults it does not override; names are
-     * case-insensitive.
-     */
+    /** Returns the probe's headers merged with the default headers. Names are case-insensitive. */
     private static Map<String, String> headers(HTTPGetAction get) {
         var headers = new LinkedHashMap<String, String>();
         for (var header : get.getHttpHeaders()) {

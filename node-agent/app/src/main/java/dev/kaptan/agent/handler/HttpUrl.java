@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * The URL that an HTTP probe requests.
  *
- * @param host a name or an address, IPv6 without brackets
- * @param path includes the query; characters that are illegal in a request are percent-encoded
+ * @param host a host name or IP address, without brackets for IPv6
+ * @param path the path and query, with illegal characters percent-encoded
  */
 record HttpUrl(boolean https, String host, int port, String path) {
 

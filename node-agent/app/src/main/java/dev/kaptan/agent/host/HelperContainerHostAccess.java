@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs the host's programs in a helper container on the host network, which needs Docker access but
+ * Runs host programs in a helper container on the host network. This requires access to Docker, but
  * not root. The container idles between calls and is removed by {@link #close}.
  */
 public final class HelperContainerHostAccess implements PrivilegedHostAccess, AutoCloseable {
@@ -46,8 +46,9 @@ public final class HelperContainerHostAccess implements PrivilegedHostAccess, Au
     private @Nullable String container;
 
     /**
-     * @param name distinguishes clusters that share an engine
-     * @param scratch a directory that the engine sees at the same path
+     * @param name a unique name for the cluster, since several clusters may share a container
+     *     engine
+     * @param scratch a directory that has the same path for the agent and the engine
      * @param tools the directory of the {@link NetworkToolsFetcher}, or null
      */
     public HelperContainerHostAccess(
@@ -179,7 +180,7 @@ public final class HelperContainerHostAccess implements PrivilegedHostAccess, Au
         return mounts;
     }
 
-    /** Removes the container; the next call starts another one. */
+    /** Removes the helper container. Running another program starts a new one. */
     @Override
     public synchronized void close() {
         container = null;

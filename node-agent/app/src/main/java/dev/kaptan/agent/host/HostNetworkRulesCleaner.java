@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Removes the packet rules and routes that a cluster's service proxy has left on this host. */
+/** Removes the nftables rules and routes that a cluster's service proxy has left on this host. */
 public final class HostNetworkRulesCleaner {
 
     private HostNetworkRulesCleaner() {}
@@ -35,12 +35,13 @@ public final class HostNetworkRulesCleaner {
     }
 
     /**
-     * Removes the rules and routes, if any.
+     * Removes the cluster's nftables rules and routes, if any.
      *
-     * @param engine the engine through which a non-root user reaches the host; null for root
-     * @param scratch a directory that the engine sees at the same path
+     * @param engine the container engine that runs a privileged helper container; null when running
+     *     as root
+     * @param scratch a directory that has the same path for this process and the engine
      * @param tools the directory of the {@link NetworkToolsFetcher}
-     * @throws IOException if they cannot be removed
+     * @throws IOException if the rules or routes cannot be removed
      */
     public static void remove(
             @Nullable ContainerRuntime engine,
@@ -59,7 +60,7 @@ public final class HostNetworkRulesCleaner {
         }
     }
 
-    /** Removes the rules and routes through an existing host access. */
+    /** Removes the cluster's nftables rules and routes, using the given access to the host. */
     public static void remove(
             PrivilegedHostAccess host,
             String table,

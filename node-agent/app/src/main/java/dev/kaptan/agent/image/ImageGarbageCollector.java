@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Removes unused images, least recently used first. It removes only images that this agent pulled,
- * because the engine may also hold the user's own.
+ * Removes unused images, least recently used first. Removes only images that this agent pulled,
+ * because the container engine may also hold the user's own images.
  */
 public final class ImageGarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ImageGarbageCollector.class);

@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 record ImageName(String text) {
     static final String DOCKER_HUB = "docker.io";
 
-    /** Uses the possessive {@code *+}, because {@code *} consumes stack for each repetition. */
+    /**
+     * Matches an image reference. Uses possessive quantifiers ({@code *+}), so that a long
+     * reference cannot overflow the stack.
+     */
     private static final Pattern REFERENCE =
             Pattern.compile(
                     "(?:[a-zA-Z0-9.-]+(?::[0-9]+)?/)?"
@@ -19,7 +22,9 @@ record ImageName(String text) {
         return REFERENCE.matcher(text).matches();
     }
 
-    /** The registry's host and port; {@code docker.io} if the reference names none. */
+    /**
+     * Returns the registry's host and port, or {@code docker.io} if the reference has no registry.
+     */
     String registry() {
         return hasRegistry() ? canonical(text.substring(0, text.indexOf('/'))) : DOCKER_HUB;
     }
@@ -34,7 +39,9 @@ record ImageName(String text) {
         return first.contains(".") || first.contains(":") || first.equals("localhost");
     }
 
-    /** The repository within its registry, without tag and digest: {@code /library/nginx}. */
+    /**
+     * Returns the repository path without registry, tag and digest, such as {@code /library/nginx}.
+     */
     String path() {
         var path = text.substring(hasRegistry() ? text.indexOf('/') + 1 : 0).split("[:@]", 2)[0];
         return (registry().equals(DOCKER_HUB) && !path.contains("/") ? "/library/" : "/") + path;

@@ -84,14 +84,15 @@ final class ImagePullKeyring {
                         }
                     });
         } catch (JacksonException | IllegalArgumentException malformed) {
-            // Omits the exception, whose message may contain a password.
+            // Do not log the exception, whose message may contain a password.
             LOG.warn("the image pull Secret {} is malformed", id);
         }
         return matches;
     }
 
     /**
-     * {@code .dockerconfigjson} nests the registries in {@code auths}; {@code .dockercfg} does not.
+     * Returns a Secret's credentials by registry. {@code .dockerconfigjson} nests them in {@code
+     * auths}; {@code .dockercfg} has them at the top level.
      */
     private static Map<?, ?> auths(Secret secret) {
         var data = secret.getData() == null ? Map.<String, String>of() : secret.getData();

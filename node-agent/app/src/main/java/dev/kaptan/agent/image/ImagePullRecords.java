@@ -26,24 +26,25 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Records which credentials pulled each image, so that only Pods with those credentials use it
- * without a pull (KEP-2535, policy {@code NeverVerifyPreloadedImages}). An image without a record
- * was built or loaded locally, and every Pod may use it.
+ * Records which credentials pulled each image, so that only Pods with those credentials can use it
+ * without pulling it again (KEP-2535, policy {@code NeverVerifyPreloadedImages}). An image without
+ * a record was built or loaded locally, and every Pod may use it.
  *
  * <p>{@code pulled/ID} lists the image's accepted credentials (grants), one per line. {@code
- * pulling/} has an intent file for each pull whose record is not written yet: the repository, then
- * the IDs of the images that were already present. Agents that share an engine must run in one
- * process and share the directory. Thread-safe; methods throw {@link UncheckedIOException} if the
- * directory cannot be used.
+ * pulling/} has an intent file for each pull whose record is not written yet. An intent file lists
+ * the repository, then the IDs of the images that existed before the pull.
+ *
+ * <p>Agents that share a container engine must run in one process and share the directory.
+ * Thread-safe; methods throw {@link UncheckedIOException} if the directory cannot be used.
  */
 public final class ImagePullRecords {
     private static final String ANONYMOUS = "anonymous";
 
-    /** Keeps one agent from pruning a record that another has just renewed. */
+    /** Prevents one agent from deleting a pull record that another agent has just written. */
     private static final ReentrantLock WRITING = new ReentrantLock();
 
     /**
-     * The intent files of this process's running pulls; any other intent file is from an
+     * The intent files of this process's running pulls. Any other intent file was left by an
      * interrupted pull.
      */
     private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
@@ -66,8 +67,8 @@ public final class ImagePullRecords {
     boolean allows(Image image, Supplier<List<PullCredential>> credentials) {
         try {
             recover();
-            // Reads intent files before records, because a pull writes its record before it deletes
-            // its intent.
+            // Read the intent files first: a pull writes its record and then deletes its intent
+            // file.
             boolean inFlight = false;
             for (var file : list(pulling)) {
                 inFlight |= mayHavePulled(read(file), image);
@@ -112,8 +113,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Pulls the image. On failure, clears the intent file at once, so that an image loaded by hand
-     * next is usable.
+     * Pulls the image. On failure, removes the intent file immediately, so that it does not block
+     * an image that the user then loads manually.
      */
     private Image attempt(ImageName name, @Nullable PullCredential credential, Path intent)
             throws IOException {
@@ -128,8 +129,9 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Writes an empty record for an image left by a failed or interrupted pull, so that Pods must
-     * pull it again. Skips local builds, which have no registry digest.
+     * Cleans up after failed or interrupted pulls. Each image that they left gets an empty record,
+     * which forces Pods to pull it again. Locally built images have no registry digest and are
+     * skipped.
      */
     private void recover() throws IOException {
         for (var file : list(pulling)) {
@@ -146,7 +148,8 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Returns whether the pull may have fetched the image, which can briefly have no tag or digest.
+     * Returns whether the pull in this intent file may have fetched the image. A new image can
+     * briefly have no tag or digest, so such an image always matches.
      */
     private static boolean mayHavePulled(List<String> intent, Image image) {
         var names = Stream.concat(image.tags().stream(), image.digests().stream()).toList();
@@ -172,7 +175,7 @@ public final class ImagePullRecords {
         }
     }
 
-    /** Removes the records of images that no longer exist. */
+    /** Removes the pull records of images that no longer exist. */
     private void prune(Set<String> present) throws IOException {
         WRITING.lock();
         try {
@@ -190,8 +193,9 @@ public final class ImagePullRecords {
     }
 
     /**
-     * Returns the record lines for a credential: its Secret, which survives rotation, and a login
-     * hash, which matches in any Secret.
+     * Returns the two record lines for a credential. One identifies its Secret and still matches
+     * after a password rotation. The other is a hash of the login and matches any Secret with that
+     * login.
      */
     private static List<String> grants(Image image, PullCredential credential) {
         var login = credential.credentials();

@@ -41,17 +41,19 @@ public final class ImagePuller {
     }
 
     /**
+     * Returns a container's image, pulling it if necessary.
+     *
      * @param events receives the reason and message of {@code Pulling} and {@code Pulled} events
-     * @throws ImagePullException with the waiting reason, if the image is not available
+     * @throws ImagePullException with the container's waiting reason, if the image is not available
      */
     public Image ensure(Pod pod, PodContainer container, BiConsumer<String, String> events) {
         return ensure(pod, container.image(), container.spec().getImagePullPolicy(), events);
     }
 
     /**
-     * Ensures an image that does not belong to a container.
+     * Returns the referenced image, pulling it if necessary. Used for image volumes, for example.
      *
-     * @param pullPolicy null for the default policy of the reference
+     * @param pullPolicy the pull policy, or null to derive it from the tag
      */
     public Image ensure(
             Pod pod,
@@ -113,7 +115,7 @@ public final class ImagePuller {
         }
     }
 
-    /** Tries each matching credential, and pulls anonymously only if there is none. */
+    /** Pulls with each matching credential in turn, or anonymously if no credential matches. */
     private Image pullWithKeyring(Pod pod, ImageName name, Set<String> before) {
         var keyring = secrets.credentials(pod, name);
         if (keyring.isEmpty()) {

@@ -28,7 +28,7 @@ public final class PulledImageTracker {
     private final Map<String, Set<String>> references;
 
     /**
-     * @param file the file that stores the list
+     * @param file the file that stores the list of pulled images
      */
     public PulledImageTracker(Path file) {
         this.file = file;
@@ -56,7 +56,7 @@ public final class PulledImageTracker {
     /**
      * Records a pull.
      *
-     * @param before the image's previous tags; null if it was not on the host
+     * @param before the image's tags before the pull; null if the image was not on the host
      */
     synchronized void recordPull(Image image, @Nullable List<String> before) {
         if (before != null && !references.containsKey(image.id())) {
@@ -71,7 +71,7 @@ public final class PulledImageTracker {
         }
     }
 
-    /** Returns whether the agent pulled the image and no other tag was added to it. */
+    /** Returns whether the agent pulled the image and nobody else has tagged it since. */
     synchronized boolean isOwnedByAgent(String id, List<String> tags) {
         var known = references.get(id);
         return known != null && known.containsAll(tags);

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Matches the images that a key of a Docker configuration applies to, by the rules of the kubelet's
+ * A registry key from a Docker config file, matched against images by the rules of the kubelet's
  * keyring.
  *
- * @param host includes the port; {@code *} matches within one label of the name
+ * @param host the registry's host and port; {@code *} matches within one DNS label
  * @param path a prefix of the repository's path; empty for the whole registry
  */
 record RegistryPattern(String host, String path) {
 
-    /** The longest path first, then a literal host before a wildcard. */
+    /** Orders patterns by longest path first, then literal hosts before wildcards. */
     static final Comparator<RegistryPattern> MOST_SPECIFIC_FIRST =
             Comparator.<RegistryPattern>comparingInt(each -> -each.path().length())
                     .thenComparing(each -> each.host().contains("*"));
 
-    /** A scheme and the registry API's prefix, as in {@code https://host/v1/}, are ignored. */
+    /** Parses a registry key, ignoring the scheme and API version in {@code https://host/v1/}. */
     static RegistryPattern parse(String key) {
         var parts = key.replaceFirst("^https?://", "").split("/", 2);
         var path = parts.length == 1 ? "" : parts[1].replaceFirst("^v[12]/", "");

@@ -10,10 +10,12 @@ import java.util.List;
  * The CPU and memory usage of the whole host.
  *
  * @param cpuNanos non-idle CPU time since boot
- * @param memoryWorkingSetBytes memory that is not immediately available
+ * @param memoryWorkingSetBytes total memory minus available memory
  */
 public record HostUsage(long cpuNanos, long memoryWorkingSetBytes) {
-    /** The kernel reports hundredths of a second regardless of its tick rate (USER_HZ). */
+    /**
+     * /proc/stat reports CPU time in hundredths of a second (USER_HZ), whatever the kernel's HZ.
+     */
     private static final long NANOS_PER_TICK = 10_000_000;
 
     private static final int IDLE = 4;

@@ -22,7 +22,7 @@ record HugetlbCapacityReader(Path directory) {
     private static final Map<String, Long> DEFAULT_SIZES =
             Map.of(RESOURCE + "2Mi", 0L, RESOURCE + "1Gi", 0L);
 
-    /** Returns the bytes by resource name, such as {@code hugepages-2Mi}. */
+    /** Returns the huge page capacity in bytes by resource name, such as {@code hugepages-2Mi}. */
     Map<String, Long> bytes() {
         var found = new TreeMap<>(DEFAULT_SIZES);
         try (var sizes = Files.newDirectoryStream(directory)) {

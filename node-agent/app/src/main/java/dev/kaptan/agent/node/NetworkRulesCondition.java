@@ -8,20 +8,21 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The Node condition that exists only while the host's packet rules cannot be installed. It is not
- * {@code NetworkUnavailable}, whose taint would repel all Pods, even those that need no rules.
+ * The Node condition that exists only while the host's nftables rules cannot be installed. {@code
+ * NetworkUnavailable} is not used, because its taint would also repel Pods that need no rules.
  */
 public final class NetworkRulesCondition {
 
     /** The condition's type, and the reason of the warning Event. */
     public static final String TYPE = "NetworkRulesUnavailable";
 
-    /** The prefix of the condition's message; the launcher searches the startup output for it. */
+    /** The prefix of the condition's message. */
     private static final String SUMMARY =
             "Services do not work and NetworkPolicies are not enforced: ";
 
     /**
-     * Used instead of a failure until the first attempt has finished; the status is then Unknown.
+     * The failure text used until the first attempt to install the rules has finished. The
+     * condition's status is then Unknown.
      */
     public static final String PENDING = "the rules have not been written yet";
 
@@ -54,7 +55,7 @@ public final class NetworkRulesCondition {
                         each -> TYPE.equals(each.getType()) && "Unknown".equals(each.getStatus()));
     }
 
-    /** The condition's message; null unless the condition is True. */
+    /** Returns the condition's message, or null unless its status is True. */
     public static @Nullable String message(List<NodeCondition> conditions) {
         return conditions.stream()
                 .filter(each -> TYPE.equals(each.getType()) && "True".equals(each.getStatus()))

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.Node;
 @FunctionalInterface
 public interface NodeEventRecorder {
     /**
+     * Records an event about the Node.
+     *
      * @param reason one CamelCase word, such as {@code NodeReady}
      */
     void record(Node node, String reason, String message);

@@ -26,10 +26,10 @@ public final class NodeInfoCollector {
     private final Supplier<@Nullable String> rulesFailure;
 
     /**
-     * @param engineWaitReason what an engine that is being set up is waiting for, or null
+     * @param engineWaitReason why the embedded container engine has not started yet, or null
      * @param notReadyReason why the node is not ready although its engine responds, or null
      * @param conditions the node's pressure conditions
-     * @param rulesFailure why the host's packet rules are not installed; null if they are
+     * @param rulesFailure why the host's nftables rules are not installed; null if they are
      */
     public NodeInfoCollector(
             ContainerRuntime runtime,

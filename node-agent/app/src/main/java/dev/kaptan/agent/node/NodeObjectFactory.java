@@ -30,12 +30,12 @@ final class NodeObjectFactory {
     /** The version that the agent reports; clients parse it as a semantic version. */
     static final String KUBELET_VERSION = "v1.36.0+kaptan.1";
 
-    /** Upstream reports the largest images only, to keep the object small. */
+    /** The number of images in the Node status. Like upstream, only the largest are reported. */
     private static final int MAX_IMAGES = 50;
 
     /**
-     * Annotation with the address at which a gateway on the same host reaches the agent, if the
-     * agent does not listen on the address that Pods use.
+     * The annotation that tells an API server on the same host the agent's loopback address. Set
+     * only if that differs from the node's address.
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
@@ -58,7 +58,7 @@ final class NodeObjectFactory {
                 .build();
     }
 
-    /** Returns the existing annotations with the agent's own added or removed. */
+    /** Returns the given annotations with {@link #AGENT_ADDRESS} set or removed as needed. */
     Map<String, String> annotations(Map<String, String> others) {
         var all = new HashMap<>(others);
         var agent = settings.agentAddress();
@@ -107,7 +107,7 @@ final class NodeObjectFactory {
     }
 
     /**
-     * Returns one node's even share of the host's resources.
+     * Returns this node's resources: the host's, divided evenly among the nodes that share it.
      *
      * @param reserved bytes of memory set aside for huge pages
      */
@@ -131,7 +131,7 @@ final class NodeObjectFactory {
                 : quantity(cpus * 1000 / nodeCount, "m");
     }
 
-    /** Rounds down to whole pages; the resource name ends with the page size. */
+    /** Returns this node's share of a huge page resource, rounded down to whole pages. */
     private static Quantity pages(String name, long bytes, int nodeCount) {
         var size = Quantity.parse(name.substring(name.indexOf('-') + 1));
         long page = Quantity.getAmountInBytes(size).longValue();
@@ -167,7 +167,8 @@ final class NodeObjectFactory {
     }
 
     /**
-     * Reports no user namespace support, because this agent never requests them from the runtime.
+     * Returns the runtime handlers. None reports user namespace support, because the agent does not
+     * implement it.
      */
     private static List<NodeRuntimeHandler> handlers(ObservedNode observed) {
         return observed.runtime() == null

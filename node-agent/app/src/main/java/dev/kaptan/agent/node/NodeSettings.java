@@ -10,7 +10,7 @@ import java.util.Map;
  * @param kubeletPort the port of the agent's API
  * @param labels labels in addition to the well-known ones
  * @param maxPods the maximum number of Pods
- * @param nodesOnEngine the number of nodes that share the host; each may allocate its share
+ * @param nodesOnEngine the number of nodes among which the host's resources are divided
  */
 public record NodeSettings(
         String name,

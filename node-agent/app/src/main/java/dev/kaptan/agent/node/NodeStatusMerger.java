@@ -16,8 +16,8 @@ final class NodeStatusMerger {
     private NodeStatusMerger() {}
 
     /**
-     * Returns the new status with the volumes and extended resources of the old one; extended
-     * resources are fully allocatable.
+     * Copies the volume lists and extended resources from the old status into the new one. An
+     * extended resource's allocatable amount equals its capacity.
      */
     static NodeStatus merge(@Nullable NodeStatus old, NodeStatus fresh) {
         if (old == null) {

@@ -39,15 +39,13 @@ public final class NodeStatusReporter implements Runnable {
     private static final Duration STATUS_REPORT_INTERVAL = Duration.ofMinutes(5);
 
     /**
-     * Starts with a short delay, because the API server and the Pod CIDR appear quickly during
-     * cluster startup.
+     * The retry backoff. It starts low, because the API server and the Pod CIDR become available
+     * quickly during cluster startup.
      */
     private static final Backoff RETRY =
             Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
 
-    /**
-     * The number of startup failures that are not logged; together they take about five seconds.
-     */
+    /** The number of failed reports at startup that are not logged, about five seconds' worth. */
     private static final int SILENT_STARTUP_FAILURES = 6;
 
     private final KubernetesClient client;
@@ -68,7 +66,7 @@ public final class NodeStatusReporter implements Runnable {
 
     /**
      * @param informer the informer for this node's Node object
-     * @param onPodCidr receives the node's Pod CIDR each time it is seen
+     * @param onPodCidr receives the node's Pod CIDR on every status report
      */
     public NodeStatusReporter(
             KubernetesClient client,
@@ -102,7 +100,7 @@ public final class NodeStatusReporter implements Runnable {
         }
     }
 
-    /** Triggers an immediate report because the node has changed. */
+    /** Triggers an immediate status report. Called when the node's state changes. */
     public void wake() {
         woken.release();
     }
@@ -110,7 +108,8 @@ public final class NodeStatusReporter implements Runnable {
     /** Reports the status, renews the Lease and returns the delay before the next report. */
     private Duration report() {
         try {
-            // Collects before reading the Node, which would go stale while collection blocks.
+            // Collect the node's state first: this can block, and a Node read earlier would be
+            // stale.
             var found = collector.collect();
             var known = currentNode();
             var observed = withNetwork(found, known);
@@ -188,8 +187,8 @@ public final class NodeStatusReporter implements Runnable {
     }
 
     /**
-     * Returns the cached Node normally. Reads it from the API server at startup, after a failure (a
-     * conflict means the cache is stale) and if the cache shows it as deleted.
+     * Returns the Node from the informer cache. Reads it from the API server instead at startup,
+     * after a failed report, or if it is not in the cache.
      */
     private @Nullable Node currentNode() {
         var watched = incomplete == 0 ? informer.store().get(null, settings.name()) : null;
@@ -249,7 +248,10 @@ public final class NodeStatusReporter implements Runnable {
                 || !states(old.getConditions()).equals(states(fresh.getConditions()));
     }
 
-    /** Restores the default handler's empty name, which the API server omits. */
+    /**
+     * Returns the runtime handlers, restoring the default handler's empty name, which the API
+     * server omits.
+     */
     private static List<NodeRuntimeHandler> handlers(NodeStatus status) {
         return status.getRuntimeHandlers().stream()
                 .map(handler ->

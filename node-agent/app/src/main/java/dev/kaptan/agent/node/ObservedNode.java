@@ -13,12 +13,12 @@ import java.util.Set;
 /**
  * The observed state of the node.
  *
- * @param runtime null while the runtime is unreachable
+ * @param runtime the runtime's information; null while the runtime is unreachable
  * @param failure the runtime's error, or another reason the node is not ready
  * @param diskBytes size of the file system that holds the data directory
  * @param hugePages huge page bytes by resource name
  * @param pressures the node's pressure conditions
- * @param rulesFailure why the host's packet rules are not installed; null if they are
+ * @param rulesFailure why the host's nftables rules are not installed; null if they are
  */
 record ObservedNode(
         @Nullable RuntimeInfo runtime,
@@ -38,8 +38,8 @@ record ObservedNode(
     }
 
     /**
-     * Returns a copy that is not ready because Pods cannot get IP addresses; an existing failure is
-     * kept.
+     * Returns a copy that is not ready because the Pod network is not ready. An existing failure
+     * takes precedence.
      */
     ObservedNode withoutNetwork(String why) {
         return failure != null

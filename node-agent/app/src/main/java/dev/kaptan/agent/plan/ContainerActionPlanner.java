@@ -22,7 +22,7 @@ final class ContainerActionPlanner {
     private int kept;
 
     /**
-     * @param sandbox the sandbox they must run in; null if it is yet to be created
+     * @param sandbox the ID of the Pod's sandbox; null if it has not been created yet
      */
     ContainerActionPlanner(PodSnapshot view, @Nullable String sandbox) {
         this.view = view;
@@ -47,7 +47,7 @@ final class ContainerActionPlanner {
         return kept + backedOff.size() + steps.size() > before;
     }
 
-    /** Ephemeral containers start once, never restart, and do not keep the Pod running. */
+    /** Plans the ephemeral containers. They start only once and do not keep the Pod running. */
     void addEphemerals() {
         for (var desired : PodContainer.ephemeralContainers(view.pod())) {
             var latest = view.observed().latest(desired.name());

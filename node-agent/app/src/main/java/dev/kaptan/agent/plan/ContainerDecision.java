@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The decision for one container of a Pod that may run. */
+/** What to do with one container of an active Pod. */
 sealed interface ContainerDecision {
 
     /** The container is running as desired, or has terminated permanently. */
     record NoAction(boolean running) implements ContainerDecision {}
 
     /**
-     * The container must be started. {@code leftover} was created but never started, and is removed
-     * first.
+     * The container must be started.
+     *
+     * @param leftover an instance that was created but never started, to be removed first; or null
      */
     record NeedsStart(int attempt, @Nullable Container leftover) implements ContainerDecision {}
 
@@ -41,7 +42,9 @@ sealed interface ContainerDecision {
     record NeedsResize(Container container) implements ContainerDecision {}
 
     /**
-     * @param sandbox the sandbox it must run in; null if it is yet to be created
+     * Decides what to do with a container.
+     *
+     * @param sandbox the ID of the Pod's sandbox; null if it has not been created yet
      */
     static ContainerDecision of(PodContainer spec, PodSnapshot view, @Nullable String sandbox) {
         var latest = view.observed().latest(spec.name());
@@ -57,7 +60,7 @@ sealed interface ContainerDecision {
     }
 
     /**
-     * Decides for a container during a RestartAllContainers restart, regardless of its exit code.
+     * Restarts a container as part of a RestartAllContainers action, regardless of its exit code.
      */
     private static ContainerDecision forRestartAll(
             PodContainer spec, Container latest, PodSnapshot view) {
@@ -70,7 +73,7 @@ sealed interface ContainerDecision {
                 : startUnlessBackedOff(spec, latest.attempt() + 1, null, view);
     }
 
-    /** The container was lost with its sandbox; it restarts unless it had finished. */
+    /** Decides whether a container whose sandbox was lost restarts in a new sandbox. */
     private static ContainerDecision forLostSandbox(
             PodContainer spec, Container latest, PodSnapshot view) {
         return switch (latest.state()) {
@@ -107,7 +110,7 @@ sealed interface ContainerDecision {
                 : inBackoff;
     }
 
-    /** Returns the backoff that the exited container must wait for, or null if it may restart. */
+    /** Returns the exited container's remaining backoff, or null if it may restart now. */
     static @Nullable InBackoff backOff(String name, Exited exited, PodSnapshot view) {
         var backOff = view.backOffs().get(name);
         if (backOff == null) {
@@ -162,7 +165,7 @@ sealed interface ContainerDecision {
                 : new NeedsResize(running);
     }
 
-    /** Follows the container's {@code resizePolicy}; a resource without one is resized in place. */
+    /** Returns whether the container's {@code resizePolicy} requires a restart for this resize. */
     private static boolean resizeRequiresRestart(
             PodContainer spec, ResizableResources now, ResizableResources then) {
         return spec.spec().getResizePolicy().stream()

@@ -12,7 +12,7 @@ import java.time.Instant;
 public record ContainerStartFailure(
         String reason, String message, String image, RestartBackoff backOff) {
 
-    /** How long the status shows the error before it shows the backoff. */
+    /** How long the status shows {@code ErrImagePull} before it shows {@code ImagePullBackOff}. */
     private static final Duration ERROR_DISPLAY_TIME = Duration.ofSeconds(5);
 
     public static final String IMAGE_PULL = "ErrImagePull";
@@ -29,7 +29,7 @@ public record ContainerStartFailure(
         return reason.equals(IMAGE_PULL) && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
     }
 
-    /** Returns when this failure next changes the Pod's status. */
+    /** Returns the time of the next status change: the switch to ImagePullBackOff, or the retry. */
     public Instant nextChange(Instant now) {
         return reason.equals(IMAGE_PULL) && !showsBackOff(now)
                 ? backOff.since().plus(ERROR_DISPLAY_TIME)

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds old container instances to remove. Keeps the newest instance of each container, and the
- * previous one for {@code kubectl logs --previous} and the last state.
+ * Finds old container instances to remove. Keeps the two newest instances of each container; the
+ * older of them is needed for {@code kubectl logs --previous} and {@code lastState}.
  */
 final class DeadContainerSelector {
     private static final int KEPT_INSTANCES = 2;

@@ -18,7 +18,9 @@ import java.util.List;
 record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolean failed) {
 
     /**
-     * @param sandbox only containers in this sandbox count; a new sandbox is initialized again
+     * Determines which init containers and sidecars should run now.
+     *
+     * @param sandbox the ID of the current sandbox; init containers run again in each new sandbox
      */
     static InitContainerPlan of(PodSnapshot view, @Nullable String sandbox) {
         var inits = PodContainer.initContainers(view.pod());

@@ -37,7 +37,7 @@ public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
         return containers.stream().filter(c -> c.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** Returns the newest instance of a container, or null if that is not in the given sandbox. */
+    /** Returns the newest instance of a container if it is in the given sandbox, otherwise null. */
     public @Nullable Container latest(String name, @Nullable String sandbox) {
         var latest = latest(name);
         return latest != null && latest.sandboxId().equals(sandbox) ? latest : null;

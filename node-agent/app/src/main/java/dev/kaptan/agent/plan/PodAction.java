@@ -17,9 +17,8 @@ public sealed interface PodAction {
     record AnnounceSandboxChange() implements PodAction {}
 
     /**
-     * Stops containers: all preStop hooks start concurrently, and each container gets its stop
-     * signal after those earlier in the order have exited (KEP-753). All grace periods count from
-     * the start.
+     * Stops containers. All preStop hooks and grace periods start at the same time. Each container
+     * gets its stop signal only after the containers with a lower order have exited (KEP-753).
      */
     record KillContainers(List<KillTarget> targets) implements PodAction {
         public KillContainers {
@@ -28,6 +27,8 @@ public sealed interface PodAction {
     }
 
     /**
+     * A container to stop.
+     *
      * @param message the message of the {@code Killing} event
      * @param order the termination order; 0 stops first
      */
@@ -39,9 +40,9 @@ public sealed interface PodAction {
     }
 
     /**
-     * Pulls the image according to its policy, then creates and starts a container.
+     * Pulls the image according to its pull policy, then creates and starts a container.
      *
-     * @param round how often all containers of the Pod were restarted together
+     * @param round the number of RestartAllContainers restarts so far
      */
     record StartContainer(String container, int attempt, int round) implements PodAction {}
 
@@ -54,7 +55,10 @@ public sealed interface PodAction {
 
     record RemoveSandbox(String id) implements PodAction {}
 
-    /** Deletes the Pod's directory and volumes, the last of its state on this node. */
+    /**
+     * Deletes the Pod's directory and volumes. This is the last step in removing a Pod from the
+     * node.
+     */
     record RemoveVolumes() implements PodAction {}
 
     /** Permanently deletes the Pod object after its final status was written. */

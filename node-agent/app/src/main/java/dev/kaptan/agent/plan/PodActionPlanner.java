@@ -65,10 +65,7 @@ public final class PodActionPlanner {
         return new PodPlan(steps, containers.backedOff(), containers.nextSyncTime(runs.endsAt()));
     }
 
-    /**
-     * Returns whether a main container needs to run; sidecars and init containers alone get no new
-     * sandbox.
-     */
+    /** Returns whether a main container still needs to run. Only then is a new sandbox created. */
     private static boolean hasWork(PodSnapshot view) {
         return PodContainer.mainContainers(view.pod()).stream()
                 .anyMatch(main ->
@@ -76,7 +73,7 @@ public final class PodActionPlanner {
                                 instanceof ContainerDecision.NoAction));
     }
 
-    /** A Pod with restart policy Never is not restarted in a new sandbox. */
+    /** Returns whether restart policy Never forbids replacing the Pod's lost sandbox. */
     private static boolean forbidsAnotherSandbox(PodSnapshot view, @Nullable Sandbox lost) {
         return lost != null
                 && "Never".equals(view.pod().getSpec().getRestartPolicy())

@@ -7,9 +7,10 @@ import java.time.Duration;
  * Pod, or node shutdown.
  *
  * @param reason the CamelCase status reason
- * @param grace the termination grace period of its containers
+ * @param grace the termination grace period of the Pod's containers
  * @param message the explanation for users
- * @param disruption whether the Pod is not at fault, so that Jobs need not count the failure
+ * @param disruption whether the Pod gets the DisruptionTarget condition, which lets Jobs ignore the
+ *     failure
  */
 public record PodEviction(String reason, Duration grace, String message, boolean disruption) {
     public static final String REASON = "Evicted";

@@ -44,8 +44,8 @@ public record PodSnapshot(
     }
 
     /**
-     * Returns whether the container predates the latest RestartAllContainers restart and must
-     * restart.
+     * Returns whether the container instance must be replaced because of a RestartAllContainers
+     * action.
      */
     public boolean restartsWithAll(@Nullable Container latest) {
         return latest != null
@@ -53,14 +53,15 @@ public record PodSnapshot(
                 && RestartAllContainersTracker.isFromEarlierRound(this, latest);
     }
 
-    /** Returns whether all containers are now being stopped for a restart. */
+    /** Returns whether a RestartAllContainers action is now stopping the Pod's containers. */
     public boolean restartsAll() {
         return lifetime() instanceof PodLifecycleState.Active
                 && RestartAllContainersTracker.isRoundPending(this);
     }
 
     /**
-     * Returns the newest instance of a container, or null if that is not in this sandbox and round.
+     * Returns the newest instance of a container. Returns null if it is in another sandbox or
+     * predates the latest RestartAllContainers restart.
      */
     @Nullable Container latest(String name, @Nullable String sandbox) {
         var latest = observed.latest(name, sandbox);

@@ -17,14 +17,17 @@ final class PodTerminationPlanner {
 
     private PodTerminationPlanner() {}
 
-    /** Stops everything, then deletes the Pod object. */
+    /** Plans to stop the containers and the sandbox, then to delete the Pod object. */
     static PodPlan forDeletedPod(PodSnapshot view, Duration grace) {
         var steps = new ArrayList<>(stopAll(view, grace));
         steps.add(new PodAction.DeletePodObject());
         return PodPlan.of(steps);
     }
 
-    /** Stops everything that is running; exited containers are kept for their logs. */
+    /**
+     * Plans to stop the running containers and sandboxes. Exited containers are kept for their
+     * logs.
+     */
     static List<PodAction> stopAll(PodSnapshot view, Duration grace) {
         var steps = new ArrayList<>(kill(view, grace));
         view.observed().sandboxes().stream()
@@ -34,7 +37,7 @@ final class PodTerminationPlanner {
         return steps;
     }
 
-    /** Main containers stop first, then the sidecars in reverse order. */
+    /** Plans to stop the main containers first, then the sidecars in reverse order. */
     static List<PodAction> kill(PodSnapshot view, Duration grace) {
         var sidecars =
                 PodContainer.initContainers(view.pod()).stream()

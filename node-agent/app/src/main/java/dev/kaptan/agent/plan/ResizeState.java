@@ -12,9 +12,9 @@ import java.util.Map;
  *
  * @param sizes the current resources of containers by ID; containers without an entry match the Pod
  *     spec
- * @param pendingReason why the node does not allocate the requested resources: {@code Deferred} or
- *     {@code Infeasible}; null if it does
- * @param message details of that reason
+ * @param pendingReason {@code Deferred} or {@code Infeasible} if the node has not allocated the
+ *     requested resources, otherwise null
+ * @param message the explanation of {@code pendingReason}
  * @param error why a container could not be resized; null if none failed
  */
 public record ResizeState(

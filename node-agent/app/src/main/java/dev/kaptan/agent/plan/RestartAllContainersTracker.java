@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Counts how often all containers of a Pod were restarted together. A container exit that matches a
- * {@code RestartAllContainers} rule starts the next round (KEP-5532). Each container is labeled
- * with its round, so a restarted agent can resume.
+ * Tracks RestartAllContainers restarts (KEP-5532). Each such restart begins a new numbered round.
+ * Containers are labeled with their round, so the count survives an agent restart.
  */
 final class RestartAllContainersTracker {
     private RestartAllContainersTracker() {}
@@ -22,7 +21,7 @@ final class RestartAllContainersTracker {
         return Integer.parseInt(container.labels().getOrDefault(ContainerLabels.ROUND, "0"));
     }
 
-    /** Returns the round in which containers now start. */
+    /** Returns the current round: the number of RestartAllContainers restarts so far. */
     static int current(PodSnapshot view) {
         if (PodContainer.all(view.pod()).stream().noneMatch(PodContainer::mayRestartAll)) {
             return 0;
@@ -38,7 +37,7 @@ final class RestartAllContainersTracker {
                 .orElse(0);
     }
 
-    /** Returns the containers whose exit in the given round triggered the next one. */
+    /** Returns the containers of the given round whose exit matched a RestartAllContainers rule. */
     private static Stream<Container> triggeringContainers(PodSnapshot view, int round) {
         return view.observed().containers().stream()
                 .filter(container -> of(container) == round)
@@ -53,13 +52,17 @@ final class RestartAllContainersTracker {
         return of(container) < current(view);
     }
 
-    /** Returns whether no container of the current round has been created yet. */
+    /**
+     * Returns whether a RestartAllContainers restart was triggered but has created no container
+     * yet.
+     */
     static boolean isRoundPending(PodSnapshot view) {
         return newest(view) < current(view);
     }
 
     /**
-     * Kills running containers of earlier rounds immediately and without hooks, as upstream does.
+     * Plans to kill the containers that predate the latest RestartAllContainers restart. Like
+     * upstream, uses no grace period or hooks.
      */
     static List<PodAction> killEarlierRounds(PodSnapshot view) {
         var targets =
@@ -72,8 +75,9 @@ final class RestartAllContainersTracker {
     }
 
     /**
-     * Returns the backoff that the next round waits for, or null if it may start. Unlike upstream,
-     * a container that triggers repeated rounds backs off as if it had crashed.
+     * Returns the backoff that delays a RestartAllContainers restart, or null if there is none.
+     * Unlike upstream, a container that repeatedly triggers such restarts backs off as if it had
+     * crashed.
      */
     static ContainerDecision.@Nullable InBackoff backoff(PodSnapshot view) {
         if (!isRoundPending(view)) {

@@ -20,7 +20,10 @@ public record RestartBackoff(Duration delay, Instant since) {
     public static final Duration MAX_DELAY = Duration.ofMinutes(5);
     private static final Duration RESET_AFTER = MAX_DELAY.multipliedBy(2);
 
-    /** Returns the state after another attempt that followed a failure at {@code failedAt}. */
+    /**
+     * Returns the increased backoff after a retry, or the initial backoff if the previous one is
+     * null or has expired.
+     */
     public static RestartBackoff next(
             @Nullable RestartBackoff previous, Instant failedAt, Instant now) {
         if (previous == null || previous.expired(failedAt)) {
@@ -29,9 +32,7 @@ public record RestartBackoff(Duration delay, Instant since) {
         return new RestartBackoff(Backoff.doubled(previous.delay, MAX_DELAY), now);
     }
 
-    /**
-     * Returns when a failure at {@code failedAt} may be retried; in the past if no wait is needed.
-     */
+    /** Returns the earliest time at which a failure at {@code failedAt} may be retried. */
     public Instant until(Instant failedAt) {
         return expired(failedAt) ? failedAt : failedAt.plus(delay);
     }

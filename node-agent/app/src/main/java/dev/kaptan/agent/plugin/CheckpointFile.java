@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Writes and deletes the files in which the agent records its driver requests. */
+/** Writes and deletes the files in which the agent records its requests to CSI and DRA drivers. */
 public final class CheckpointFile {
     private static final String TEMP_SUFFIX = ".new";
 

@@ -9,17 +9,19 @@ public interface PluginHandler {
     String type();
 
     /**
-     * Registers a plugin; the plugin is notified afterwards.
+     * Registers a plugin. The caller then notifies the plugin of the result.
      *
      * @throws IOException if the plugin is not valid for this node
-     * @throws RuntimeException if the API server rejects its information
+     * @throws RuntimeException if the API server rejects the plugin's information
      */
     PluginRegistration register(PluginDescriptor descriptor) throws IOException;
 
     /** The handle of a registered plugin. */
     interface PluginRegistration {
 
-        /** Deregisters the plugin after it has disappeared. Retried until it succeeds. */
+        /**
+         * Deregisters the plugin after its socket has disappeared. The caller retries on failure.
+         */
         void deregister() throws IOException;
     }
 }

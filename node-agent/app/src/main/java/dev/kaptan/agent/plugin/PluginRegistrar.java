@@ -87,8 +87,8 @@ final class PluginRegistrar {
     }
 
     /**
-     * Sends the registration result to the plugin. Only logs a failure: a restarted plugin
-     * registers again with a new socket.
+     * Sends the registration result to the plugin. A failure is only logged, because a plugin that
+     * has restarted registers again anyway.
      */
     private void notifyStatus(RegistrationSocket registrationSocket, String error) {
         var status =

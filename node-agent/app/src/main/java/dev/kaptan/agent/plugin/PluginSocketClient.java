@@ -34,6 +34,8 @@ public final class PluginSocketClient implements AutoCloseable {
     private @Nullable EventLoopGroup loop;
 
     /**
+     * Makes one gRPC call over a Unix socket.
+     *
      * @param timeout the timeout for the response
      * @throws PluginDriverException with the error message if the call fails or times out
      */
@@ -82,7 +84,7 @@ public final class PluginSocketClient implements AutoCloseable {
                 .build();
     }
 
-    /** Created lazily, because most nodes never have a driver. */
+    /** Returns the event loop, creating it on first use because most nodes never have a driver. */
     private synchronized EventLoopGroup loop() {
         if (loop == null) {
             loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());

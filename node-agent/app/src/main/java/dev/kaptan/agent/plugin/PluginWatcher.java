@@ -123,7 +123,7 @@ public final class PluginWatcher {
         void run() throws IOException;
     }
 
-    /** Logs the first failure as a warning and later ones at debug level. */
+    /** Retries an operation with backoff. Logs only the first failure as a warning. */
     private static void retry(BooleanSupplier shouldRetry, String failed, Attempt attempt) {
         try {
             for (int tries = 0; shouldRetry.getAsBoolean(); tries++) {

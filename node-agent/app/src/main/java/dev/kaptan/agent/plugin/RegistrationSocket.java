@@ -13,7 +13,7 @@ import java.nio.file.attribute.FileTime;
  * A plugin's registration socket. A recreated socket counts as a new plugin, because its server has
  * restarted and expects a new registration.
  *
- * @param fileKey the file system's key for the socket, which may be reused
+ * @param fileKey the socket's device and inode, which a recreated socket may reuse
  */
 record RegistrationSocket(Path socket, @Nullable Object fileKey, FileTime modified) {
 

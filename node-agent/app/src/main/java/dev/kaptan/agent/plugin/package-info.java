@@ -1,6 +1,6 @@
 /**
  * Discovers kubelet plugins through their registration sockets and passes them to the handler for
- * their type. Independent of what the plugins do.
+ * their type. Contains no CSI or DRA logic.
  */
 @NullMarked
 package dev.kaptan.agent.plugin;

@@ -26,6 +26,8 @@ final class ForwardedConnection {
         void write(byte[] bytes, int length) throws IOException;
 
         /**
+         * Signals the end of the connection to the client.
+         *
          * @param failure why the connection could not be established, or null if it was
          */
         void end(@Nullable String failure) throws IOException;
@@ -57,7 +59,10 @@ final class ForwardedConnection {
         });
     }
 
-    /** Returns why the connection could not be established, or null. */
+    /**
+     * Connects to the Pod port and copies data until the connection ends. Returns the error if
+     * connecting failed, otherwise null.
+     */
     private @Nullable String forward(PortForwarder.PortDialer dialer) throws IOException {
         try (var opened = dialer.open(port)) {
             if (!connection.compareAndSet(null, opened)) {
@@ -83,7 +88,10 @@ final class ForwardedConnection {
         }
     }
 
-    /** Also returns -1 if the server resets the connection or the client has aborted it. */
+    /**
+     * Reads from the Pod port. Returns -1 at the end of the stream, and also after a reset or
+     * abort.
+     */
     private int read(InputStream responses, byte[] buffer) {
         try {
             return responses.read(buffer);

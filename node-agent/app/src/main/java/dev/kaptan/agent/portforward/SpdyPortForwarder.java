@@ -28,9 +28,7 @@ public final class SpdyPortForwarder implements PortForwarder {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyPortForwarder.class);
 
-    /**
-     * Limit on streams that await their pair; a client has one for each connection it is opening.
-     */
+    /** The maximum number of data or error streams whose counterpart has not been opened yet. */
     private static final int MAX_UNPAIRED_STREAMS = 1000;
 
     private final PortDialer dialer;
@@ -68,7 +66,9 @@ public final class SpdyPortForwarder implements PortForwarder {
      */
     private final class StreamPairReceiver implements SpdySession.FrameListener {
 
-        /** The first stream of each request whose second stream has not arrived yet. */
+        /**
+         * The ID of each request's first stream, by request ID, until its second stream arrives.
+         */
         private final Map<String, Integer> unpaired = new HashMap<>();
 
         @Override
@@ -81,8 +81,8 @@ public final class SpdyPortForwarder implements PortForwarder {
                 frames.reset(stream);
                 return;
             }
-            // Without a request ID (clients before 1.4), pairs a data stream with the error stream
-            // opened just before it.
+            // Clients before Kubernetes 1.4 send no request ID. Pair their data stream with the
+            // error stream opened just before it.
             var request = headers.getOrDefault("requestid", "of " + (data ? stream - 2 : stream));
             var other = unpaired.remove(request);
             if (other == null && unpaired.size() == MAX_UNPAIRED_STREAMS) {

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Forwards one connection for each requested port using {@code v4.channel.k8s.io}: channel 2n
- * carries the data of port n, channel 2n + 1 its error message. Both start with the port number as
- * two little-endian bytes. There is no half-close.
+ * Forwards one connection for each requested port using {@code v4.channel.k8s.io}. For the nth
+ * port, channel 2n carries the data and channel 2n + 1 the error message. Both channels start with
+ * the port number as two little-endian bytes. The protocol has no half-close.
  */
 public final class WebSocketPortForwarder implements PortForwarder {
 
@@ -37,6 +37,8 @@ public final class WebSocketPortForwarder implements PortForwarder {
     }
 
     /**
+     * Starts forwarding the given ports.
+     *
      * @param onFinished called when the last connection has closed
      */
     public static WebSocketPortForwarder start(

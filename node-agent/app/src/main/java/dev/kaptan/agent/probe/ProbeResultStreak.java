@@ -3,10 +3,10 @@ package dev.kaptan.agent.probe;
 import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 
 /**
- * Tracks consecutive probe results. The overall result changes once a streak of equal results
- * reaches its threshold.
+ * Tracks consecutive probe results. The overall result changes once the success or failure
+ * threshold is reached.
  *
- * @param last the latest result
+ * @param last whether the latest probe succeeded
  * @param streakLength the number of consecutive equal results
  */
 record ProbeResultStreak(ProbeResult result, boolean last, int streakLength) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Caches ConfigMaps and Secrets for a short time, because the Pods of a namespace mostly reference
- * the same few objects. Upstream's kubelet caches for a minute when it does not watch.
+ * the same few objects. Similar to the kubelet's {@code Cache} change detection strategy.
  */
 public final class CachingConfigMapAndSecretSource implements ConfigMapAndSecretSource {
 
@@ -31,9 +31,6 @@ public final class CachingConfigMapAndSecretSource implements ConfigMapAndSecret
     private final InstantSource clock;
     private final Map<CacheKey, CacheEntry> entries = new HashMap<>();
 
-    /**
-     * @param ttl the maximum age of a cache entry
-     */
     public CachingConfigMapAndSecretSource(
             ConfigMapAndSecretSource source, Duration ttl, InstantSource clock) {
         this.source = source;
@@ -57,7 +54,7 @@ public final class CachingConfigMapAndSecretSource implements ConfigMapAndSecret
                         () -> source.secret(namespace, name));
     }
 
-    /** One of several concurrent callers reads the source; the others wait for its result. */
+    /** Returns the cached object or loads it. Concurrent callers share one load. */
     private @Nullable HasMetadata getOrLoad(
             CacheKey key, Supplier<? extends @Nullable HasMetadata> read) {
         var task = task(key, read);

@@ -24,9 +24,9 @@ public final class ResourceFieldResolver {
     }
 
     /**
-     * Returns the amount in units of the divisor, rounded up.
+     * Returns the selected request or limit in units of the divisor, rounded up.
      *
-     * @param owner the container that holds the reference; volumes name a container explicitly
+     * @param owner the container to use if the selector names none; null for volumes
      */
     public String value(Pod pod, @Nullable PodContainer owner, ResourceFieldSelector field) {
         var container =

@@ -18,7 +18,7 @@ public interface RuntimeClassResolver {
     /**
      * Returns the runtime handler for a Pod, or null for the default runtime.
      *
-     * @throws PodConfigException as for {@link #handler}
+     * @throws PodConfigException if the Pod's RuntimeClass does not exist or cannot be read
      */
     default @Nullable String handlerOf(Pod pod) {
         var name = pod.getSpec().getRuntimeClassName();

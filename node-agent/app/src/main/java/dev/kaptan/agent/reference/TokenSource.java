@@ -14,7 +14,9 @@ public interface TokenSource {
     record ServiceAccountToken(String value, Instant issuedAt, Instant expiresAt) {}
 
     /**
-     * @param audience null for the API server's audience
+     * Requests a token that is bound to the Pod.
+     *
+     * @param audience the token's audience, or null for the API server
      */
     ServiceAccountToken request(Pod pod, @Nullable String audience, long seconds);
 }

@@ -37,7 +37,7 @@ public enum ChannelProtocol {
                 .orElse(PLAIN);
     }
 
-    /** Returns whether messages are text: the channel as a digit, then base64 data. */
+    /** Returns whether messages are text, consisting of a channel digit followed by base64 data. */
     public boolean isText() {
         return base64;
     }

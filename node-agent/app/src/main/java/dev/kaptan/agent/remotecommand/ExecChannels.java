@@ -17,7 +17,7 @@ public final class ExecChannels {
     static final byte ERROR = 3;
     static final byte RESIZE = 4;
 
-    /** The v5 close signal, followed by the number of the closed channel. */
+    /** Starts a v5 close message. The next byte is the number of the closed channel. */
     static final byte CLOSE = (byte) 255;
 
     /** Receives encoded frames. Called by one thread at a time. */
@@ -35,7 +35,7 @@ public final class ExecChannels {
     private final boolean sendsStatus;
     private final ChannelWriter writer;
 
-    /** Writes frames: the number of a channel in one byte, then its data. */
+    /** Creates channels that send each message as a frame of the given WebSocket subprotocol. */
     public ExecChannels(ChannelProtocol protocol, FrameSink sink) {
         this(protocol.sendsStatus(), framed(protocol, sink));
     }
@@ -65,7 +65,7 @@ public final class ExecChannels {
         writer.send(channel, data, length);
     }
 
-    /** Sends the exit code in the Status that upstream's clients parse. */
+    /** Sends the exit code as a {@code metav1.Status}, in the format that client-go expects. */
     void sendExitStatus(int code) throws IOException {
         if (code == 0) {
             status(new StatusBuilder().withStatus("Success"));

@@ -49,7 +49,9 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Sends the exit code or the runtime's error; clients treat a missing Status as success. */
+    /**
+     * Sends the exit code, or the runtime's error. Clients would treat a missing Status as success.
+     */
     private void sendExitStatus() throws IOException, InterruptedException {
         try {
             channels.sendExitStatus(session.awaitExit());
@@ -92,7 +94,9 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Parses a terminal size as JSON only, because YAML aliases could exhaust the heap. */
+    /**
+     * Parses a terminal size. Avoids fabric8's YAML parser, where aliases could exhaust the heap.
+     */
     static Map<?, ?> size(byte[] json) {
         return JsonMapper.shared().readValue(json, Map.class);
     }

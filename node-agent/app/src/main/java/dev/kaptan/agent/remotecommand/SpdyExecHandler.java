@@ -26,7 +26,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpdyExecHandler.class);
 
-    /** The stream creation timeout of upstream's kubelet. */
+    /** How long the client has to open all streams; the kubelet's stream creation timeout. */
     private static final int SECONDS_TO_OPEN = 30;
 
     private static final Map<String, Byte> CHANNELS =

@@ -25,7 +25,9 @@ public enum SpdyExecProtocol {
     }
 
     /**
-     * @throws IllegalArgumentException if there is no protocol with that name
+     * Returns the protocol with the given name.
+     *
+     * @throws IllegalArgumentException if there is no such protocol
      */
     public static SpdyExecProtocol of(String name) {
         return Arrays.stream(values())

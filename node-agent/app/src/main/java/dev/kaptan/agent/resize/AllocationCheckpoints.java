@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import java.util.function.Function;
 
-/** Persists allocations across agent restarts, in one file in each resized Pod's directory. */
+/** Persists allocated resources across agent restarts, in one checkpoint file per resized Pod. */
 public final class AllocationCheckpoints {
     private final Function<String, Path> file;
 

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Tracks the resources that this node has allocated to its Pods. Resizes are decided one at a time,
- * so two Pods never get the same capacity.
+ * Tracks the resources that this node has allocated to its Pods. Resizes are admitted one at a
+ * time, so concurrent resizes cannot overcommit the node.
  */
 public final class AllocationManager {
     private final AllocationCheckpoints checkpoints;
@@ -53,8 +53,9 @@ public final class AllocationManager {
      * The result of a resize request.
      *
      * @param pod the Pod with its allocated resources
-     * @param accepted whether a new allocation was just made
-     * @param reason why it was not: {@code Deferred} or {@code Infeasible}
+     * @param accepted whether this request changed the allocation
+     * @param reason {@code Deferred} or {@code Infeasible} if the resize was rejected, otherwise
+     *     null
      */
     public record ResizeResult(
             Pod pod, boolean accepted, @Nullable String reason, @Nullable String message) {
@@ -99,7 +100,8 @@ public final class AllocationManager {
     }
 
     /**
-     * Runs a capacity decision under the allocation lock; it must never block on the API server.
+     * Runs an admission or resize decision under the allocation lock. The decision must not call
+     * the API server.
      */
     public <T> T exclusively(Supplier<T> decision) {
         decisionLock.lock();
@@ -110,7 +112,7 @@ public final class AllocationManager {
         }
     }
 
-    /** Returns the Pod with its allocated resources. */
+    /** Returns the Pod with the resources in its spec replaced by the allocated ones. */
     private Pod withAllocatedResources(Pod pod, ObservedPod observed) {
         return new PodAllocation(allocatedSizes(pod, observed), Map.of()).applyTo(pod);
     }
@@ -156,7 +158,8 @@ public final class AllocationManager {
     }
 
     /**
-     * Returns a container's current resources, or null if it was created before they were recorded.
+     * Returns a container's current resources, or null if an older agent created it without
+     * recording them.
      */
     public @Nullable ResizableResources size(Container container) {
         var applied = allocation(container.pod().uid()).applied().get(container.id());
@@ -179,7 +182,10 @@ public final class AllocationManager {
         known.put(uid, allocation);
     }
 
-    /** Drops the state of a Pod that was removed from the node along with its files. */
+    /**
+     * Drops the in-memory allocation of a removed Pod. The checkpoint is deleted with the Pod's
+     * directory.
+     */
     public void forget(String uid) {
         known.remove(uid);
     }

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The resources allocated to a resized Pod. A Pod that was never resized has none.
+ * The resources allocated to a resized Pod. Both maps are empty if the Pod was never resized.
  *
  * @param allocated the allocated resources by container name
- * @param applied the resources applied to running containers since a resize, by container ID
+ * @param applied the resources that a resize applied to running containers, by container ID
  */
 record PodAllocation(
         Map<String, ResizableResources> allocated, Map<String, ResizableResources> applied) {
@@ -31,7 +31,7 @@ record PodAllocation(
         applied = Map.copyOf(applied);
     }
 
-    /** Returns the Pod with its allocated resources. */
+    /** Returns the Pod with the resources in its spec replaced by the allocated ones. */
     Pod applyTo(Pod pod) {
         if (PodContainer.all(pod).stream().allMatch(this::matches)) {
             return pod;

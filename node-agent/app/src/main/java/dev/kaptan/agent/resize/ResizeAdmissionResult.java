@@ -2,7 +2,7 @@ package dev.kaptan.agent.resize;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
-/** Whether a Pod's resize fits on the node, with upstream's messages. Has no side effects. */
+/** The result of checking whether a Pod's resize fits on the node. Messages match upstream's. */
 sealed interface ResizeAdmissionResult {
 
     record Accepted() implements ResizeAdmissionResult {}

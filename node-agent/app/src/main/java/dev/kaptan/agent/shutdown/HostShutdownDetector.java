@@ -10,8 +10,8 @@ public interface HostShutdownDetector {
     boolean isShuttingDown();
 
     /**
-     * Returns whether this process is exiting, as opposed to the agent restarting within it for new
-     * certificates. An exiting JVM rejects new shutdown hooks.
+     * Returns whether the JVM is exiting, rather than only restarting the agent to load new
+     * certificates. Relies on the fact that an exiting JVM rejects new shutdown hooks.
      */
     static boolean byProcess() {
         var hook = new Thread(() -> {});
@@ -24,10 +24,7 @@ public interface HostShutdownDetector {
         }
     }
 
-    /**
-     * Queries systemd, which reports {@code stopping} once a shutdown begins. Always false on a
-     * host without systemd.
-     */
+    /** Returns whether systemd reports that the host is stopping. Always false without systemd. */
     static boolean bySystemd() {
         try {
             var process =

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 
 /**
  * Terminates the node's Pods before the host shuts down (KEP-2000, KEP-2712). Upstream delays the
- * shutdown with a logind inhibitor lock; this agent relies on the order in which its service is
- * stopped.
+ * shutdown with a logind inhibitor lock. This agent instead relies on the order in which systemd
+ * stops services.
  */
 public final class NodeShutdownManager {
     /** The message that explains why the node is not ready and admits no Pods. */
@@ -31,7 +31,7 @@ public final class NodeShutdownManager {
     private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownManager.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** Time for the final statuses to reach the API server, which may already be down. */
+    /** How long to wait for the final Pod statuses to reach the API server, which may be down. */
     private static final Duration STATUS_FLUSH_TIMEOUT = Duration.ofSeconds(5);
 
     private final ShutdownGracePeriods periods;
@@ -72,8 +72,8 @@ public final class NodeShutdownManager {
     }
 
     /**
-     * Called when the agent stops. Returns once the Pods have terminated or their time is up, or
-     * immediately if they should keep running.
+     * Terminates the Pods if the host is shutting down. Blocks until they have terminated or their
+     * grace periods have expired.
      *
      * @param onStarted called once the node no longer admits Pods
      */

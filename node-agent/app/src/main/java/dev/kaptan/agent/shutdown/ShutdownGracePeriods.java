@@ -29,8 +29,8 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
      * Creates the periods from the kubelet's {@code shutdownGracePeriod} and {@code
      * shutdownGracePeriodCriticalPods}.
      *
-     * @param total the time for all Pods; zero to terminate none
-     * @param critical the part of it for critical Pods, which terminate last
+     * @param total the time for all Pods; zero disables graceful shutdown
+     * @param critical the part of {@code total} reserved for critical Pods, which terminate last
      */
     public static ShutdownGracePeriods of(Duration total, Duration critical) {
         var periods = new TreeMap<Integer, Duration>();
@@ -64,7 +64,9 @@ public record ShutdownGracePeriods(NavigableMap<Integer, Duration> byPriority) {
                 .toList();
     }
 
-    /** Pods below the lowest group's priority belong to that group. */
+    /**
+     * Returns the minimum priority of the Pod's group. A Pod below all groups joins the lowest one.
+     */
     private int group(Pod pod) {
         var least = byPriority.floorKey(Objects.requireNonNullElse(pod.getSpec().getPriority(), 0));
         return least == null ? byPriority.firstKey() : least;

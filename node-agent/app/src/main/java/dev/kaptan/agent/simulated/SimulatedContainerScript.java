@@ -11,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Simulates containers according to the commands of a {@link SimulatedPodRewriter}. */
+/**
+ * Simulates each container according to the outcome that {@link SimulatedPodRewriter} stored in its
+ * command.
+ */
 public final class SimulatedContainerScript implements ContainerScript {
 
     private static final String LOG =

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * Presents PersistentVolumes of any type as directories of the agent.
+ * Replaces the source of every PersistentVolume with a local directory, for simulated nodes.
  *
- * @param directory their parent directory
+ * @param directory the parent of the volumes' directories
  */
 public record SimulatedPersistentVolumeReader(PersistentVolumeReader real, Path directory)
         implements PersistentVolumeReader {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Rewrites a Pod for a simulated node: it needs nothing from images, the network or the host, and
- * each container's command is the text of its desired {@link SimulatedPodOutcome}. ConfigMaps,
- * Secrets and claims are kept, so the Pod waits for missing ones. Has no side effects.
+ * Rewrites a Pod for a simulated node, removing its dependencies on images, the network and the
+ * host. Each container's command becomes the name of the desired {@link SimulatedPodOutcome}.
+ * References to ConfigMaps, Secrets and claims are kept, so the Pod still waits for missing ones.
  */
 public final class SimulatedPodRewriter {
 
@@ -29,7 +29,7 @@ public final class SimulatedPodRewriter {
 
     private SimulatedPodRewriter() {}
 
-    /** Returns the Pod that the agent uses instead of the API object. */
+    /** Returns a rewritten copy of the Pod, which the agent runs in place of the original. */
     public static Pod of(Pod pod) {
         var spec = pod.getSpec();
         var outcome = SimulatedPodOutcome.requestedBy(pod);
@@ -89,8 +89,8 @@ public final class SimulatedPodRewriter {
     }
 
     /**
-     * Drops {@code fsGroup}, because changing a file's group needs permissions that the agent may
-     * lack.
+     * Drops security settings that a simulated node cannot apply. For example, {@code fsGroup}
+     * needs permissions that the agent may lack.
      */
     private static @Nullable PodSecurityContext security(@Nullable PodSecurityContext context) {
         return context == null

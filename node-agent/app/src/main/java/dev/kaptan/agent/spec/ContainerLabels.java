@@ -1,8 +1,8 @@
 package dev.kaptan.agent.spec;
 
 /**
- * The container labels that store what the agent needs after a restart. The names match those of
- * upstream's kubelet.
+ * The container labels in which the agent stores state that must survive its restart. Labels that
+ * upstream's kubelet also sets have the same names.
  */
 public final class ContainerLabels {
 
@@ -17,14 +17,13 @@ public final class ContainerLabels {
     public static final String SIZE = "dev.kaptan.container.size";
 
     /**
-     * How often all containers of the Pod had been restarted together when it was created; absent
-     * if never.
+     * The number of RestartAllContainers restarts before the container was created; absent if zero.
      */
     public static final String ROUND = "dev.kaptan.container.round";
 
     /**
-     * The comma-separated, zero-based indexes of its recursively read-only {@code volumeMounts};
-     * absent if there are none.
+     * The comma-separated, zero-based indexes of the container's recursively read-only {@code
+     * volumeMounts}; absent if there are none.
      */
     public static final String RECURSIVE_READ_ONLY = "dev.kaptan.container.recursive-read-only";
 

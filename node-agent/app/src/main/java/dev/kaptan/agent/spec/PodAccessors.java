@@ -28,7 +28,7 @@ public final class PodAccessors {
     /** Priority of the class {@code system-node-critical}. */
     private static final int SYSTEM_NODE_CRITICAL = 2_000_001_000;
 
-    /** Annotation with the source of a Pod that does not come from the API: {@code file}. */
+    /** The annotation that holds a Pod's source, which is {@code file} for a static Pod. */
     public static final String CONFIG_SOURCE = "kubernetes.io/config.source";
 
     /** Annotation of a mirror Pod, which holds the UID of its static Pod. */
@@ -37,8 +37,9 @@ public final class PodAccessors {
     private PodAccessors() {}
 
     /**
-     * Returns whether this is a static Pod. Users can set the same annotation, but not the UID: the
-     * API assigns UUIDs, while a static Pod has a hash without hyphens.
+     * Returns whether this is a static Pod. Users can forge the source annotation, so the UID is
+     * also checked: a static Pod's UID has no hyphens, unlike the UUIDs that the API server
+     * assigns.
      */
     public static boolean isStatic(Pod pod) {
         var annotations = pod.getMetadata().getAnnotations();
@@ -56,7 +57,7 @@ public final class PodAccessors {
         return pod.getMetadata().getUid();
     }
 
-    /** {@code name_namespace(uid)}, the form in upstream's messages. */
+    /** Formats a Pod as {@code name_namespace(uid)}, as in the kubelet's messages. */
     public static String format(Pod pod) {
         var meta = pod.getMetadata();
         return "%s_%s(%s)".formatted(meta.getName(), meta.getNamespace(), meta.getUid());
@@ -73,8 +74,8 @@ public final class PodAccessors {
     }
 
     /**
-     * Returns whether the Pod is exempt from eviction: it has system-critical priority, or is a
-     * static Pod that cannot be rescheduled.
+     * Returns whether the Pod is exempt from eviction: it is a static Pod or has system-critical
+     * priority.
      */
     public static boolean isCritical(Pod pod) {
         var priority = pod.getSpec().getPriority();
@@ -105,7 +106,7 @@ public final class PodAccessors {
         return Duration.ofSeconds(Math.clamp(seconds, 0L, MAX_GRACE_SECONDS));
     }
 
-    /** Returns the API status of a container of any role. */
+    /** Returns the status of the named init, regular or ephemeral container. */
     public static Optional<ContainerStatus> status(Pod pod, String container) {
         var status = pod.getStatus();
         return status == null
@@ -119,7 +120,7 @@ public final class PodAccessors {
                         .findFirst();
     }
 
-    /** Returns when the node first saw the Pod, or null before the first status. */
+    /** Returns the Pod's {@code status.startTime}, or null if it is not set yet. */
     public static @Nullable Instant startTime(Pod pod) {
         var status = pod.getStatus();
         return status == null || status.getStartTime() == null

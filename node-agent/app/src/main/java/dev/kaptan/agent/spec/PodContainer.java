@@ -25,7 +25,9 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
         SIDECAR,
         MAIN,
 
-        /** Added to a running Pod and started once (KEP-277). */
+        /**
+         * An ephemeral container, which is added to a running Pod and never restarted (KEP-277).
+         */
         EPHEMERAL
     }
 
@@ -52,8 +54,8 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
     }
 
     /**
-     * Returns a hash that changes when the container must be replaced; as upstream, of name and
-     * image only.
+     * Returns a hash that changes when the container must be replaced. Like upstream's, it covers
+     * only the name and image.
      */
     public String hash() {
         var crc = new CRC32();
@@ -79,13 +81,15 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
         return rule != null && RESTART_ALL.equals(rule.getAction());
     }
 
-    /** Returns whether any exit code restarts all containers. */
+    /** Returns whether the container has a RestartAllContainers rule. */
     public boolean mayRestartAll() {
         return spec.getRestartPolicyRules().stream()
                 .anyMatch(rule -> RESTART_ALL.equals(rule.getAction()));
     }
 
-    /** Returns the first matching rule, which overrides any policy (KEP-5307), or null. */
+    /**
+     * Returns the first restart rule that matches the exit code (KEP-5307), or null if none does.
+     */
     private @Nullable ContainerRestartRule rule(int exitCode) {
         return spec.getRestartPolicyRules().stream()
                 .filter(rule -> rule.getExitCodes() != null)
@@ -97,7 +101,10 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
                 .orElse(null);
     }
 
-    /** Returns all non-ephemeral containers, init containers and sidecars first, in spec order. */
+    /**
+     * Returns the init containers and sidecars, then the main containers. Omits ephemeral
+     * containers.
+     */
     public static List<PodContainer> all(Pod pod) {
         return Stream.concat(initContainers(pod).stream(), mainContainers(pod).stream()).toList();
     }
@@ -150,7 +157,10 @@ public record PodContainer(Container spec, ContainerRole role, RestartPolicy res
         return Serialization.unmarshal(Serialization.asJson(spec), Container.class);
     }
 
-    /** A successful init container is never restarted, regardless of the Pod's policy. */
+    /**
+     * Returns an init container's restart policy. A Pod policy of Always becomes OnFailure, so that
+     * a successful init container is not restarted.
+     */
     private static RestartPolicy initPolicy(RestartPolicy podPolicy, Container spec) {
         if (spec.getRestartPolicy() != null) {
             return RestartPolicy.of(spec.getRestartPolicy());

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.spec;
 
-/** Formats amounts like Go's quantities: in the largest unit that leaves no fraction. */
+/** Formats amounts as Kubernetes quantities, using the largest unit that gives a whole number. */
 public final class QuantityFormatter {
     private static final String[] BINARY = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
     private static final String[] DECIMAL = {"", "k", "M", "G", "T", "P", "E"};

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /**
  * The CPU and memory of a container, which can be resized while it runs (KEP-1287).
  *
- * @param amounts quantities by {@code requests.cpu}, {@code requests.memory}, {@code limits.cpu}
- *     and {@code limits.memory}, in the user's notation
+ * @param amounts the quantities as written in the Pod spec, keyed by {@code requests.cpu}, {@code
+ *     requests.memory}, {@code limits.cpu} and {@code limits.memory}
  */
 public record ResizableResources(SortedMap<String, String> amounts) {
 
@@ -67,13 +67,17 @@ public record ResizableResources(SortedMap<String, String> amounts) {
                 .collect(Collectors.joining(","));
     }
 
-    /** Compares by value: {@code 0.1} equals {@code 100m}. */
+    /**
+     * Returns whether the quantities are numerically equal, as {@code 0.1} and {@code 100m} are.
+     */
     public boolean isEquivalentTo(ResizableResources other) {
         return amounts.equals(other.amounts)
                 || (!differs(other, "cpu") && !differs(other, "memory"));
     }
 
     /**
+     * Returns whether the request or limit of a resource differs.
+     *
      * @param resource {@code cpu} or {@code memory}
      */
     public boolean differs(ResizableResources other, String resource) {
@@ -97,7 +101,7 @@ public record ResizableResources(SortedMap<String, String> amounts) {
         return amount("limits.memory");
     }
 
-    /** Returns a copy of the requirements with their CPU and memory replaced by these. */
+    /** Returns a copy of the given requirements with this record's CPU and memory. */
     public ResourceRequirements applyTo(@Nullable ResourceRequirements others) {
         var changed = new ResourceRequirements();
         changed.setClaims(others == null ? null : others.getClaims());

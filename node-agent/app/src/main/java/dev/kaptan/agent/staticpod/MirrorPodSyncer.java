@@ -32,20 +32,20 @@ public final class MirrorPodSyncer {
     private final Consumer<String> wake;
     private final InstantSource clock;
 
-    /** The next retry time of rejected mirror Pods, by namespace and name. */
+    /** When to retry each failed mirror Pod write, by namespace and name. */
     private final Map<String, Instant> retryAt = new HashMap<>();
 
     /** Creates and deletes mirror Pods. */
     public interface MirrorPodClient {
         void create(Pod mirror);
 
-        /** Deletes exactly this object, with no grace period. */
+        /** Deletes this exact mirror Pod object, with no grace period. */
         void delete(Pod mirror);
     }
 
     /**
-     * @param bound all API Pods bound to the node, including mirror Pods
-     * @param node supplies null until the Node is known
+     * @param bound supplies all API Pods bound to the node, including mirror Pods
+     * @param node supplies the Node, or null until it is known
      * @param wake receives the UID of each added or removed static Pod
      */
     public MirrorPodSyncer(

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the manifests in a directory, reparsing only changed files. An unparsable file, such as a
- * half-written one, keeps its previous contents.
+ * Reads the static Pod manifests in a directory, reparsing only changed files. If a file cannot be
+ * parsed, for example while it is being written, its last valid Pod is kept.
  */
 final class StaticPodManifestReader {
     private static final Logger LOG = LoggerFactory.getLogger(StaticPodManifestReader.class);
@@ -34,7 +34,10 @@ final class StaticPodManifestReader {
         this.node = node;
     }
 
-    /** If two Pods have the same name, the file whose name sorts first is used. */
+    /**
+     * Returns the Pods in the directory. If two have the same name, uses the one whose file name
+     * sorts first.
+     */
     Collection<Pod> read() {
         var now = new HashMap<Path, CachedManifest>();
         var pods = new LinkedHashMap<String, Pod>();

@@ -29,7 +29,9 @@ final class StaticPodParser {
     private StaticPodParser() {}
 
     /**
-     * @param file the file name, which is part of the Pod's identity
+     * Parses a manifest into a static Pod of the given node.
+     *
+     * @param file the file name, which is hashed into the Pod's UID
      * @throws IllegalArgumentException if the text is not a Pod
      */
     static Pod read(String file, String text, String node) {
@@ -105,7 +107,8 @@ final class StaticPodParser {
     }
 
     /**
-     * Validates a quantity now; fabric8 parses it lazily, and a later error would affect all Pods.
+     * Validates a quantity eagerly. fabric8 parses it lazily, and a later error would break
+     * calculations that cover all Pods.
      */
     private static void check(Quantity quantity) {
         try {

@@ -27,7 +27,7 @@ public final class StaticPodSource {
     private volatile Map<String, Pod> byUid = Map.of();
 
     /**
-     * @param hasRuntimeState whether the Pod with a given UID still has anything on the node
+     * @param hasRuntimeState whether the Pod with a given UID still has a sandbox or container
      */
     public StaticPodSource(Path directory, String node, Predicate<String> hasRuntimeState) {
         this.manifests = new StaticPodManifestReader(directory, node);
@@ -43,8 +43,8 @@ public final class StaticPodSource {
     }
 
     /**
-     * Returns the static Pod that an API object mirrors, or null. Any user who may create a Pod can
-     * set the annotation, so the name must match too.
+     * Returns the static Pod for a mirror Pod, or null for any other object. Users can forge the
+     * mirror annotation, so the name must also match.
      */
     public @Nullable Pod of(HasMetadata object) {
         var uid = mirroredUid(object);
@@ -64,8 +64,8 @@ public final class StaticPodSource {
     }
 
     /**
-     * Reads the directory and returns the UIDs of added and removed Pods. A changed manifest is a
-     * new Pod, which is added once the old one is fully removed.
+     * Rereads the manifests and returns the UIDs of added and removed Pods. A changed manifest
+     * produces a new Pod, which is added only after the old one is fully removed.
      */
     Set<String> reload() {
         var before = byUid;

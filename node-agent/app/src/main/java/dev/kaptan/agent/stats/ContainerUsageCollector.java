@@ -25,8 +25,9 @@ public final class ContainerUsageCollector {
     /**
      * Measures all containers concurrently, because Docker takes a second for each.
      *
-     * @param measure takes a container ID; returns null if it is no longer running
-     * @return the usages in container order, omitting those that cannot be measured
+     * @param measure returns the usage for a container ID, or null if the container is no longer
+     *     running
+     * @return the usages in container order, omitting containers that cannot be measured
      */
     public static Map<Container, ContainerUsage> of(
             Collection<Container> containers, Function<String, @Nullable ContainerUsage> measure) {

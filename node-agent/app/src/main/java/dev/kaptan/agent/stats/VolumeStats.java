@@ -13,7 +13,7 @@ public record VolumeStats(
         @Nullable Long inodes,
         @Nullable Long inodesUsed) {
 
-    /** Returns the stats of a volume that is a file system, or a directory on a shared one. */
+    /** Returns the stats of a volume, given the usage of the file system that contains it. */
     public static VolumeStats of(FileSystemUsage usage) {
         return new VolumeStats(
                 usage.availableBytes(),

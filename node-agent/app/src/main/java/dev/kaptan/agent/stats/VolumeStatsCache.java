@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 
 /**
  * Caches the usage of the PersistentVolumeClaims of this node's Pods. A read returns the cached
- * values and refreshes those older than a minute. A hanging volume is not measured again until it
- * responds, and its stats eventually expire.
+ * values and refreshes those older than a minute. If a measurement hangs, no other is started for
+ * that volume, and its stats eventually expire.
  */
 public final class VolumeStatsCache {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeStatsCache.class);
@@ -71,7 +71,7 @@ public final class VolumeStatsCache {
 
     /**
      * @param pods the Pods of this node
-     * @param threads a hanging volume may block one of them indefinitely
+     * @param threads runs the measurements; a hanging volume may block a thread indefinitely
      */
     public VolumeStatsCache(
             Supplier<? extends Collection<Pod>> pods,

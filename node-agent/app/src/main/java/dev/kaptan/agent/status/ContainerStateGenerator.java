@@ -65,8 +65,8 @@ final class ContainerStateGenerator {
     }
 
     /**
-     * Returns whether an exited container awaits a restart; it is then shown as waiting, with its
-     * exit as the last state.
+     * Returns whether an exited container is waiting to restart. Its status then shows Waiting,
+     * with the exit in {@code lastState}.
      */
     boolean waitsAfterExit(PodContainer container, List<Container> instances) {
         return !instances.isEmpty()
@@ -134,7 +134,7 @@ final class ContainerStateGenerator {
         return waiting(afterInit || isInit ? "PodInitializing" : "ContainerCreating", null);
     }
 
-    /** Returns whether the Pod has terminated without an observed exit of this container. */
+    /** Returns whether the Pod is no longer active and nothing of it is still running. */
     private boolean terminatedUnobserved() {
         return !(input.view().lifetime() instanceof PodLifecycleState.Active)
                 && !input.view().observed().runsAnything();
@@ -151,7 +151,10 @@ final class ContainerStateGenerator {
                 .allMatch(this::hasSucceeded);
     }
 
-    /** Uses the runtime state, or the Pod status if the runtime no longer has the container. */
+    /**
+     * Returns whether an init container succeeded. Falls back to the Pod status if the runtime has
+     * no exit code for it.
+     */
     private boolean hasSucceeded(PodContainer init) {
         var exit = ObservedPod.exit(input.view().observed().latest(init.name()));
         if (exit != null) {

@@ -73,8 +73,8 @@ final class ContainerStatusGenerator {
     }
 
     /**
-     * Returns the terminated status from the API for a container that the runtime no longer has, as
-     * after a reboot; null while the container may run again.
+     * Returns the previously reported Terminated status of a container that the runtime has lost,
+     * for example in a reboot. Returns null while the Pod is active.
      */
     private @Nullable ContainerStatus reportedTermination(PodContainer container) {
         if (input.view().lifetime() instanceof PodLifecycleState.Active) {
@@ -86,7 +86,8 @@ final class ContainerStatusGenerator {
     }
 
     /**
-     * Returns the exit of the previous instance, or of the current one while it awaits a restart.
+     * Returns the container's {@code lastState}: the previous instance's exit, or the current
+     * instance's exit if it is waiting to restart.
      */
     private ContainerState lastState(PodContainer container, List<Container> instances) {
         var ended =

@@ -89,10 +89,7 @@ final class PodConditionGenerator {
         }
     }
 
-    /**
-     * Returns the condition that shows whether a restart rule is restarting all containers
-     * (KEP-5532).
-     */
+    /** Returns the AllContainersRestarting condition (KEP-5532). */
     private PodCondition restarting() {
         if (input.view().restartsAll()) {
             return condition(

@@ -72,7 +72,7 @@ public final class PodStatusGenerator {
         }
     }
 
-    /** Returns the Pod IP; a terminated Pod keeps the one in its status. */
+    /** Returns the Pod IP. A terminated Pod keeps its last reported IP. */
     private static @Nullable String ip(PodStatusInput input) {
         var pod = input.view().pod();
         if (PodAccessors.usesHostNetwork(pod)) {
@@ -111,14 +111,14 @@ public final class PodStatusGenerator {
     }
 
     /**
-     * Returns whether the agent owns a condition type, so that its absence from a new status
-     * removes it.
+     * Returns whether the agent owns a condition type. Such a condition is removed when a new
+     * status omits it.
      */
     public static boolean ownsCondition(String type) {
         return PodConditionGenerator.owns(type);
     }
 
-    /** Returns whether writing this status would change anything. */
+    /** Returns whether the new status differs from the old one. */
     public static boolean differs(@Nullable PodStatus old, PodStatus fresh) {
         return old == null || !old.equals(fresh);
     }

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Updates all files of a directory atomically: they are stored in a subdirectory that {@code
- * ..data} points to, and each visible name is a symlink through it (upstream's {@code
- * AtomicWriter}).
+ * Updates all files of a volume atomically, like upstream's {@code AtomicWriter}. The files are
+ * stored in a subdirectory that the {@code ..data} symlink points to. Each visible name is a
+ * symlink into {@code ..data}.
  */
 final class AtomicWriter {
     private static final String DATA = "..data";
@@ -31,7 +31,7 @@ final class AtomicWriter {
     }
 
     /**
-     * Returns whether anything changed.
+     * Replaces the directory's contents with the given files. Returns whether anything changed.
      *
      * @param group the group that may read the files, or null
      */
@@ -90,7 +90,9 @@ final class AtomicWriter {
         Files.move(next, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Creates a symlink for the first segment of each path, and removes dangling ones. */
+    /**
+     * Links each top-level file or directory name into {@code ..data}, and removes obsolete links.
+     */
     private void link(List<VolumeFile> files) throws IOException {
         var names = new TreeSet<String>();
         files.forEach(file -> names.add(file.path().split("/", 2)[0]));

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 record ConfigMapAndSecretProjector(ConfigMapAndSecretSource configSource, String namespace) {
 
     /**
-     * The part of an object that a volume projects.
+     * The keys of a ConfigMap or Secret that a volume projects.
      *
      * @param items the projected keys; empty for all
      * @param optional whether the object and keys may be missing
-     * @param mode the mode of files whose item sets none
+     * @param mode the default file mode, for items that set none
      */
     record KeySelection(
             String name, @Nullable List<KeyToPath> items, @Nullable Boolean optional, int mode) {

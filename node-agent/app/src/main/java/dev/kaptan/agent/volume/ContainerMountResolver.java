@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines a container's mounts, first its volumes and then the agent's managed files, and its
- * block devices.
+ * Determines a container's mounts and block devices. Mounts include its volumes and kubelet-managed
+ * files such as {@code /etc/hosts}.
  */
 public final class ContainerMountResolver {
     private static final String DEFAULT_TERMINATION_LOG = "/dev/termination-log";
@@ -44,7 +44,7 @@ public final class ContainerMountResolver {
     }
 
     /**
-     * Returns the container's {@code volumeMounts} in order, followed by the other mounts.
+     * Returns the container's {@code volumeMounts} in order, followed by the kubelet-managed files.
      *
      * @param env the container's environment, for {@code subPathExpr}
      * @throws PodConfigException if a mount cannot be set up as specified
@@ -140,7 +140,9 @@ public final class ContainerMountResolver {
         };
     }
 
-    /** The Pod's volumes take precedence over the agent's managed files. */
+    /**
+     * Mounts /etc/hosts, /etc/resolv.conf and /etc/hostname, unless a volume uses the same path.
+     */
     private void addManagedFiles(Pod pod, List<Mount> mounts) {
         var uid = PodAccessors.uid(pod);
         add(mounts, Mount.readWrite(directories.hosts(uid).toString(), "/etc/hosts"));

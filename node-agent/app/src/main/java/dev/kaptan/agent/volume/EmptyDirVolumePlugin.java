@@ -40,7 +40,7 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
     }
 
     /**
-     * Sets the volume up only once, so changes by containers are kept, including file permissions.
+     * Creates the volume. Later calls do nothing, so permissions changed by containers are kept.
      */
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 record FsGroupOwnershipChanger(FsGroupPermissions fsGroup, @Nullable String changePolicy)
         implements VolumeOwnershipChanger {
 
-    /** Returns null for a Pod without an {@code fsGroup}. */
+    /** Returns the changer for a Pod, or null if the Pod has no {@code fsGroup}. */
     static @Nullable FsGroupOwnershipChanger of(Pod pod) {
         var group = FsGroupPermissions.of(pod);
         return group == null

@@ -28,7 +28,10 @@ record FsGroupPermissions(int gid) {
                 : new FsGroupPermissions(Math.toIntExact(context.getFsGroup()));
     }
 
-    /** Grants only read access, because servers reject key files that their group can write. */
+    /**
+     * Grants the group read access to a tree. Write access is omitted, because some programs reject
+     * group-writable key files.
+     */
     void grantReadRecursively(Path root) throws IOException {
         var paths = new ArrayList<Path>();
         try (var walk = Files.walk(root)) {
@@ -39,7 +42,10 @@ record FsGroupPermissions(int gid) {
         }
     }
 
-    /** Grants group read access to a directory and its symlinks only. */
+    /**
+     * Grants the group read access to a directory and the symlinks directly in it, without
+     * recursing.
+     */
     void grantReadShallow(Path directory) throws IOException {
         grant(directory, READ);
         try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
@@ -54,8 +60,7 @@ record FsGroupPermissions(int gid) {
     }
 
     /**
-     * Grants group write access to the whole tree without following symlinks. Slow, so it runs once
-     * per Pod.
+     * Grants the group write access to a tree, without following symlinks. Slow for large trees.
      */
     void grantWriteRecursively(Path root) throws IOException {
         Files.walkFileTree(
@@ -77,7 +82,10 @@ record FsGroupPermissions(int gid) {
                 });
     }
 
-    /** Returns whether a directory already has everything that {@link #grantWrite} would grant. */
+    /**
+     * Returns whether a directory already has the group and mode bits that {@link #grantWrite}
+     * sets.
+     */
     boolean hasWriteAccess(Path directory) throws IOException {
         int desired = READ_WRITE | SET_GID_AND_EXECUTE;
         return Files.getAttribute(directory, "unix:gid").equals(gid)

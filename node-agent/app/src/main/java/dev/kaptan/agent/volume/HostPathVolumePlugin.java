@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The {@code hostPath} volume plugin: a file or directory on the host or in this node's kubelet
- * directory.
+ * The {@code hostPath} volume plugin. Paths under the standard kubelet directory are redirected to
+ * this node's own.
  */
 final class HostPathVolumePlugin implements VolumePlugin {
     private final KubeletDirectory kubelet;

@@ -26,7 +26,7 @@ final class HugetlbfsMounter {
      * Mounts hugetlbfs unless it is already mounted.
      *
      * @param medium {@code HugePages}, optionally with a size, as in {@code HugePages-2Mi}
-     * @param sizeBytes null for all available pages
+     * @param sizeBytes the size limit, or null for no limit
      * @throws PodConfigException if the Pod does not request exactly one matching page size
      * @throws IOException if the mount fails
      */

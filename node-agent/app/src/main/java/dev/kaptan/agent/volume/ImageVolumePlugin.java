@@ -24,10 +24,7 @@ final class ImageVolumePlugin implements VolumePlugin {
         return volume.getImage() != null;
     }
 
-    /**
-     * Does nothing: like container images, the image is pulled when a container that needs it
-     * starts.
-     */
+    /** Does nothing, because the image is pulled when a container that mounts it starts. */
     @Override
     public void prepare(VolumeSetupContext setup) {}
 

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 
 /**
  * Provides images as volumes (KEP-4639). Each image is unpacked once, shared read-only by all Pods
- * of the node, and removed after the last of them. A volume keeps its image for the life of the
- * Pod; a marker file in the Pod's directory records it.
+ * of the node, and removed when no Pod uses it. A marker file in the Pod's directory pins each
+ * volume to one image for the life of the Pod.
  */
 public final class ImageVolumeStore {
     private static final Logger LOG = LoggerFactory.getLogger(ImageVolumeStore.class);
@@ -53,8 +53,8 @@ public final class ImageVolumeStore {
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
     /**
-     * @param unpacked holds a directory for each image
-     * @param hasFreeSpace whether that many more bytes fit on the disk without causing evictions
+     * @param unpacked the parent directory of the unpacked images
+     * @param hasFreeSpace tests whether a number of bytes can be written without causing evictions
      */
     public ImageVolumeStore(
             ContainerRuntime runtime,
@@ -105,8 +105,8 @@ public final class ImageVolumeStore {
 
     private boolean isUnpacked(Path marker) {
         try {
-            // Treats an empty marker (power failure, full disk) as missing; it would otherwise
-            // expose all images.
+            // A power failure or full disk can leave the marker empty. Treat that as missing: an
+            // empty name would resolve to the directory of all images.
             var name = Files.exists(marker) ? Files.readString(marker) : "";
             return !name.isEmpty() && Files.isDirectory(unpacked.resolve(name));
         } catch (IOException e) {
@@ -199,7 +199,8 @@ public final class ImageVolumeStore {
     }
 
     /**
-     * Renames first, so that a partial removal after a crash is not mistaken for a complete image.
+     * Removes an unpacked image. Renames it first, so that a crash cannot leave a partial image
+     * that looks complete.
      */
     private void remove(String name, String unfinished) throws IOException {
         SafeTreeRemover.remove(unpacked, unfinished);
@@ -211,8 +212,7 @@ public final class ImageVolumeStore {
     }
 
     /**
-     * Returns the IDs of the images that Pods use as volumes, which must be kept for their
-     * containers.
+     * Returns the IDs of the images that Pods use as volumes, which must not be garbage collected.
      */
     public Set<String> inUse() {
         try {
@@ -244,7 +244,7 @@ public final class ImageVolumeStore {
                 names.add(Files.readString(marker));
             }
         } catch (NoSuchFileException ended) {
-            // the Pod is being removed
+            // The Pod's directory is being removed concurrently.
         }
     }
 }

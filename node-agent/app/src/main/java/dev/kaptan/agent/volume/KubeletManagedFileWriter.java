@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Writes the files that are mounted into every container of a Pod, as the kubelet does. */
+/**
+ * Writes the kubelet-managed files of a Pod, such as {@code /etc/hosts} and {@code
+ * /etc/resolv.conf}.
+ */
 public final class KubeletManagedFileWriter {
     private final PodDirectories directories;
     private final Path hostEtc;
@@ -21,7 +24,8 @@ public final class KubeletManagedFileWriter {
 
     /**
      * @param hostEtc the node's {@code /etc}
-     * @param dns called for each Pod, because the host's DNS server may start or stop
+     * @param dns supplies the current DNS settings, which change when the host's DNS server starts
+     *     or stops
      */
     public KubeletManagedFileWriter(
             PodDirectories directories, Path hostEtc, Supplier<ClusterDnsSettings> dns) {
@@ -31,10 +35,11 @@ public final class KubeletManagedFileWriter {
     }
 
     /**
-     * Writes the files and returns warnings about DNS settings that exceed the limits.
+     * Writes a Pod's hosts, resolv.conf and hostname files. Returns warnings about DNS settings
+     * that exceed the resolver's limits.
      *
      * @param hostname the Pod's hostname without its domain
-     * @param ip null for Pods on the host network
+     * @param ip the Pod IP, or null for Pods on the host network
      */
     public List<String> write(Pod pod, String hostname, @Nullable String ip) {
         var uid = PodAccessors.uid(pod);

@@ -30,7 +30,10 @@ final class LayerUnpacker {
     /** The kernel's limit on followed symlinks. */
     private static final int MAX_SYMLINKS = 40;
 
-    /** Drops setuid and setgid, because these files are on the host. */
+    /**
+     * The mode bits to keep. Setuid and setgid are dropped, because host users could run these
+     * files.
+     */
     private static final int PERMISSION_MASK = 01777;
 
     private static final int OWNER_READS = 0400;
@@ -41,7 +44,9 @@ final class LayerUnpacker {
 
     private static final int CHECK_INTERVAL_BYTES = 16 << 20;
 
-    /** The limit per layer: each file uses about 50 bytes of memory during unpacking. */
+    /**
+     * The maximum number of files per layer. Each uses about 50 bytes of memory during unpacking.
+     */
     private static final int MAX_FILES = 1_000_000;
 
     private final Path root;
@@ -57,7 +62,7 @@ final class LayerUnpacker {
     }
 
     /**
-     * @param check called every few mebibytes
+     * @param check called every few mebibytes; throws to abort the unpacking
      */
     LayerUnpacker(Path root, AbortCheck check) throws IOException {
         this(root, check, MAX_FILES);
@@ -115,9 +120,9 @@ final class LayerUnpacker {
     }
 
     /**
-     * Removes what lower layers put into a directory.
+     * Removes a directory's entries from lower layers (an opaque whiteout).
      *
-     * @param written keys of all paths that this layer has written, including their parent
+     * @param written the hashes of all paths that this layer has written, including their parent
      *     directories
      */
     private static void clear(Path directory, Set<Long> written) throws IOException {
@@ -135,7 +140,7 @@ final class LayerUnpacker {
         }
     }
 
-    /** Removes a symlink itself, not its target. */
+    /** Removes a file or directory tree without following symlinks. */
     private static void remove(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             FileTrees.delete(path);
@@ -209,7 +214,7 @@ final class LayerUnpacker {
         }
     }
 
-    /** Resolves symlinks as if this directory were the root, so that none can escape it. */
+    /** Resolves symlinks as if chrooted to the unpack directory, so that none can escape it. */
     private Path resolveInRoot(Path inside) throws IOException {
         var left = new ArrayDeque<Path>();
         inside.forEach(left::add);

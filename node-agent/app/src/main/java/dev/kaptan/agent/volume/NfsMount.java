@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An NFS export, mounted with the host's mount helper. This class never reads the mount, which can
- * block indefinitely while the server is down.
+ * An NFS export, mounted with the host's {@code mount.nfs}. This class never accesses the mounted
+ * files, because that can block indefinitely while the server is down.
  *
  * @param options the options for {@code mount}
  */

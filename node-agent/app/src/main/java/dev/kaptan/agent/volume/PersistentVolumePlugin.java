@@ -51,20 +51,20 @@ interface PersistentVolumePlugin {
         return true;
     }
 
-    /** Returns whether the result of {@link #prepare} still exists. Checks only the host. */
+    /** Returns whether a prepared volume still exists at its host path. Makes no API calls. */
     default boolean isReady(Path hostPath) throws IOException {
         return Files.exists(hostPath);
     }
 
     /**
-     * Like {@link VolumePlugin#stats}; by default, those of the file system that contains the
-     * volume.
+     * Returns the volume's usage. By default, this is the usage of the file system that contains
+     * it.
      */
     default @Nullable VolumeStats stats(Path hostPath) throws IOException {
         return VolumeStats.of(FileSystemUsage.of(hostPath));
     }
 
-    /** Returns whether {@link #refresh} has anything to do. */
+    /** Returns whether volumes of this type need periodic {@link #refresh} calls. */
     default boolean needsRefresh() {
         return false;
     }

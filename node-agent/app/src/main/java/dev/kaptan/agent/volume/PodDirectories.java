@@ -24,6 +24,8 @@ public final class PodDirectories {
     }
 
     /**
+     * Returns a Pod's directory.
+     *
      * @throws IllegalArgumentException if the UID is invalid
      */
     Path of(String uid) {
@@ -34,7 +36,9 @@ public final class PodDirectories {
     }
 
     /**
-     * @param type the directory of a {@link VolumePlugin}
+     * Returns the directory of a Pod's volume.
+     *
+     * @param type the result of {@link VolumePlugin#directory}
      */
     Path volume(String uid, String type, String name) {
         return of(uid).resolve("volumes").resolve(type).resolve(name);
@@ -50,7 +54,7 @@ public final class PodDirectories {
         return subPaths(uid).resolve(volume).resolve(container).resolve(Integer.toString(mount));
     }
 
-    /** Returns the directory that holds all {@link #subPath}s of a Pod. */
+    /** Returns the directory that holds all subPath mount points of a Pod. */
     Path subPaths(String uid) {
         return of(uid).resolve("volume-subpaths");
     }

@@ -14,7 +14,8 @@ final class PodRunAsUser {
     private PodRunAsUser() {}
 
     /**
-     * Returns null if a container sets no user or two set different ones (upstream's FsUserFrom).
+     * Returns the UID that all containers run as, or null if any sets none or they differ
+     * (upstream's FsUserFrom).
      */
     static @Nullable Long of(Pod pod) {
         var users = new HashSet<@Nullable Long>();

@@ -82,8 +82,9 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
     }
 
     /**
-     * If all containers run as one user, the token belongs to that user. If user or group is known,
-     * only they can read it, regardless of the volume's mode (kubernetes/kubernetes#82573).
+     * Creates the service account token file. If all containers run as one user, that user owns it.
+     * If the user or fsGroup is known, only they can read it, regardless of the volume's mode
+     * (kubernetes/kubernetes#82573).
      */
     private VolumeFile token(
             VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {

@@ -25,9 +25,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The {@code persistentVolumeClaim} and {@code ephemeral} volume plugin, for any {@link
- * PersistentVolumePlugin}. A symlink in the Pod's directory points to the bound volume; removing
- * the Pod removes the link and keeps the data.
+ * The {@code persistentVolumeClaim} and {@code ephemeral} volume plugin. Delegates to a {@link
+ * PersistentVolumePlugin}. A symlink in the Pod's directory points to the bound volume, so removing
+ * the Pod keeps the data.
  */
 final class PvcVolumePlugin implements VolumePlugin {
     private final PodDirectories directories;
@@ -55,7 +55,10 @@ final class PvcVolumePlugin implements VolumePlugin {
         return volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null;
     }
 
-    /** A claim is never rebound, so it is resolved only once while the volume is ready. */
+    /**
+     * Prepares the claim's bound volume. Does nothing if it is ready, because claims are never
+     * rebound.
+     */
     @Override
     public void prepare(VolumeSetupContext setup) throws IOException {
         var link = link(setup.pod(), setup.volume());
@@ -71,7 +74,10 @@ final class PvcVolumePlugin implements VolumePlugin {
         Files.createSymbolicLink(link, hostPath);
     }
 
-    /** Block volumes must be used as volumeDevices, and file system volumes as volumeMounts. */
+    /**
+     * Checks that a block volume is used in volumeDevices, and a file system volume in
+     * volumeMounts.
+     */
     private static void requireSameMode(VolumeSetupContext setup, PersistentVolumeClaim claim) {
         var name = setup.volume().getName();
         boolean block = "Block".equals(claim.getSpec().getVolumeMode());

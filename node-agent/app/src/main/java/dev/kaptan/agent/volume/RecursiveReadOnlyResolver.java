@@ -24,6 +24,8 @@ public final class RecursiveReadOnlyResolver {
     }
 
     /**
+     * Returns whether a mount is recursively read-only.
+     *
      * @throws PodConfigException if the Pod requests a mode that cannot be provided
      */
     boolean of(Pod pod, VolumeMount mount) {

@@ -14,16 +14,18 @@ import java.util.Objects;
 /** The contents of a Pod's {@code /etc/resolv.conf}, built like upstream's dns.Configurer does. */
 record ResolvConf(List<String> nameservers, List<String> searches, List<String> options) {
 
-    /** Resolvers ignore entries beyond these limits. */
+    /** The maximum number of nameservers. Resolvers ignore any further ones. */
     private static final int MAX_NAMESERVERS = 3;
 
     private static final int MAX_SEARCH_PATHS = 32;
     private static final int MAX_SEARCH_LIST_CHARS = 2048;
 
     /**
-     * @param hostFile the node's {@code resolv.conf}
-     * @param cluster the cluster DNS; without servers, {@code ClusterFirst} falls back to the
-     *     node's
+     * Builds a Pod's resolver configuration from its {@code dnsPolicy} and {@code dnsConfig}.
+     *
+     * @param hostFile the contents of the node's {@code resolv.conf}
+     * @param cluster the cluster DNS settings; if they list no servers, {@code ClusterFirst} uses
+     *     the node's configuration
      */
     static ResolvConf of(Pod pod, String hostFile, ClusterDnsSettings cluster) {
         var base = base(pod, hostFile, cluster);
@@ -72,7 +74,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
                                         .toList();
                 case "options" -> options.addAll(rest);
                 default -> {
-                    // comments and directives that current resolvers ignore
+                    // Skip comments and obsolete directives.
                 }
             }
         }
@@ -85,7 +87,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         return List.copyOf(all);
     }
 
-    /** A Pod option replaces the base option of the same name. */
+    /** Merges resolver options. A Pod's option replaces a base option of the same name. */
     private static List<String> options(List<String> base, List<PodDNSConfigOption> own) {
         var options = new ArrayList<>(base);
         for (var option : own) {
@@ -98,7 +100,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         return options;
     }
 
-    /** Returns a copy without the entries that resolvers would ignore. */
+    /** Returns a copy that is truncated to the limits on nameservers and search domains. */
     ResolvConf truncated() {
         var fitting = new ArrayList<String>();
         int length = -1;
@@ -113,9 +115,7 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
         return new ResolvConf(nameservers.subList(0, servers), fitting, options);
     }
 
-    /**
-     * Returns warnings about the entries of the given configuration that this truncated one omits.
-     */
+    /** Returns warnings about the entries that were dropped when {@code whole} was truncated. */
     List<String> truncationWarnings(ResolvConf whole) {
         var omissions = new ArrayList<String>();
         if (nameservers.size() < whole.nameservers.size()) {

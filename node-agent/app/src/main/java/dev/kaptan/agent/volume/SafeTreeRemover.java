@@ -10,9 +10,10 @@ import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.BasicFileAttributeView;
 
 /**
- * Removes a directory that containers have filled, possibly maliciously and possibly concurrently.
- * Each directory is opened through its open parent, never through a symlink. Nested directories are
- * moved up first, so that a deep tree cannot exhaust the stack or file descriptors.
+ * Removes a directory that containers may modify concurrently, possibly maliciously. Each directory
+ * is opened relative to its parent's file descriptor, never through a symlink. Nested directories
+ * are first moved to the top level, so that a deep tree cannot exhaust the stack or file
+ * descriptors.
  */
 public final class SafeTreeRemover {
     private static final int MAX_RETRIES = 100;
@@ -27,7 +28,7 @@ public final class SafeTreeRemover {
         this.prefix = "..removed-" + pass + "-" + System.nanoTime() + "-";
     }
 
-    /** Does nothing if the entry does not exist. Removes a symlink itself, not its target. */
+    /** Removes a file or directory tree, if it exists, without following symlinks. */
     public static void remove(Path parent, String name) throws IOException {
         if (!Files.isDirectory(parent)) {
             return;
@@ -48,7 +49,9 @@ public final class SafeTreeRemover {
         }
     }
 
-    /** Returns whether anything was found, in which case another pass is needed. */
+    /**
+     * Makes one removal pass over the top-level entries. Returns whether another pass is needed.
+     */
     private boolean clear() throws IOException {
         boolean found = false;
         for (var entry : top) {
@@ -108,7 +111,7 @@ public final class SafeTreeRemover {
         try {
             parent.deleteFile(name);
         } catch (NoSuchFileException gone) {
-            // already removed by a container or an earlier attempt
+            // A container or an earlier attempt has already removed the file.
         }
     }
 }

@@ -5,7 +5,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.util.List;
 
-/** The {@code secret} volume plugin: one file for each key, on tmpfs if the agent may mount. */
+/**
+ * The {@code secret} volume plugin: one file for each key. Uses tmpfs if the agent has the
+ * privilege to mount it.
+ */
 final class SecretVolumePlugin extends AtomicWriterVolumePlugin {
 
     SecretVolumePlugin(PodDirectories directories) {

@@ -17,8 +17,8 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Safely mounts subPaths of volumes that containers can write to. Containers can add symlinks at
- * any time, so no path is trusted twice: directories are opened one by one without following links,
+ * Safely mounts subPaths of volumes that containers can write to. Containers can replace any path
+ * with a symlink at any time. Directories are therefore opened one by one without following links,
  * and the mounted file is compared with the opened one (CVE-2017-1002101, CVE-2021-25741).
  */
 final class SubPathMounter {
@@ -29,12 +29,13 @@ final class SubPathMounter {
     private SubPathMounter() {}
 
     /**
-     * Returns a path that refers to the subPath regardless of what containers do to the volume: a
-     * bind mount if the agent may mount, otherwise the subPath itself.
+     * Bind-mounts a subPath and returns the mount point, which containers cannot redirect. Returns
+     * the subPath's own path if the agent lacks the privilege to mount.
      *
-     * @param subPath a relative path; missing directories are created
+     * @param subPath a path relative to the volume
      * @param target the mount point
-     * @param mayCreate false for volumes that Pods share, namely images
+     * @param mayCreate whether to create missing directories; false for image volumes, which Pods
+     *     share
      */
     static Path of(Path volume, String subPath, Path target, boolean mayCreate) throws IOException {
         var desired = Path.of(subPath).normalize();
@@ -52,7 +53,9 @@ final class SubPathMounter {
         return part.equals(root) ? volume : bindMount(part, open(root, part), target);
     }
 
-    /** Resolves symlinks that stay inside the volume, as far as the path exists. */
+    /**
+     * Resolves the symlinks in the existing part of a path. Fails if one leads out of the volume.
+     */
     private static Path resolveSymlinks(Path root, Path desired) throws IOException {
         var path = root;
         for (var name : desired) {
@@ -72,8 +75,8 @@ final class SubPathMounter {
     }
 
     /**
-     * Opens each directory in turn, creating missing ones, and returns the file key of the last
-     * entry.
+     * Opens each directory of a path without following symlinks, creating missing ones. Returns the
+     * file key (device and inode) of the last path element.
      */
     private static Object open(Path root, Path part) throws IOException {
         var relative = root.relativize(part);
@@ -112,12 +115,12 @@ final class SubPathMounter {
     }
 
     /**
-     * Creates a directory in an open parent. Java has no mkdirat, so this creates it in the
-     * volume's root, which containers cannot replace, and moves it. Across a submount it uses the
-     * parent's path instead.
+     * Creates a directory inside an open parent directory. Java has no mkdirat, so the directory is
+     * created in the volume's root, which containers cannot replace, and then moved. If the parent
+     * is on another mount, the directory is created through the parent's path instead.
      *
-     * @param path the parent's last known path; if a container has replaced it with a symlink, only
-     *     an empty directory is created and removed again
+     * @param path the parent's last known path; if a container has replaced it with a symlink, the
+     *     only effect is a temporary empty directory at the symlink's target
      */
     private static void createDirectory(
             SecureDirectoryStream<Path> parent, Path name, Path volume, Path path)
@@ -155,8 +158,8 @@ final class SubPathMounter {
         }
         var failure = HostMounts.mount("--bind", part.toString(), target.toString());
         if (failure != null) {
-            // The volume's users can make the mount fail, so only a path of the agent's own shows
-            // that the agent lacks the privilege.
+            // Containers can make the mount fail on purpose. Skip the bind mount only if mounting
+            // the agent's own directory fails too, which proves that it lacks the privilege.
             if (HostMounts.mount("--bind", target.toString(), target.toString()) == null) {
                 HostMounts.unmountBelow(target);
                 throw new IOException("cannot mount the subPath: " + failure);

@@ -9,15 +9,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
 /**
- * Stores this node's directories for PersistentVolumes or their snapshots, each under the volume's
- * name. They outlive Pods, the agent and the cluster. A volume's name contains its claim's UID, so
- * no other claim ever gets the same directory.
+ * Stores the directories of this node's PersistentVolumes or snapshots, by name. The directories
+ * outlive Pods, the agent and the cluster. A volume's name contains its claim's UID, so a directory
+ * is never reused for another claim.
  */
 public final class VolumeDirectoryStore {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
     private static final int MODE = 0777;
 
-    /** The staging directory; its name is not a valid volume name. */
+    /** The directory for incomplete copies. Its name cannot collide with a volume name. */
     private static final String UNFINISHED = ".unfinished";
 
     private final Path root;
@@ -45,7 +45,8 @@ public final class VolumeDirectoryStore {
     }
 
     /**
-     * Returns a staging path that {@link #commitStaging} turns into the directory with that name.
+     * Returns a temporary path in which to build a directory. Call {@link #commitStaging} when
+     * done.
      */
     public Path beginStaging(String name) throws IOException {
         discardStaging(name);

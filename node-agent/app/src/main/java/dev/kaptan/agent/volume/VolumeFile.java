@@ -11,9 +11,9 @@ import java.util.List;
 /**
  * A volume file whose content comes from the API.
  *
- * @param path relative to the volume
- * @param mode permission bits
- * @param owner the user ID; null for the agent's user, root
+ * @param path the path relative to the volume
+ * @param mode the permission bits
+ * @param owner the owner's user ID, or null to keep the agent's user
  */
 @SuppressWarnings("ArrayRecordComponent") // written once and never shared
 record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
@@ -33,7 +33,8 @@ record VolumeFile(String path, byte[] content, int mode, @Nullable Long owner) {
     }
 
     /**
-     * Adds to the total size of a volume, which can reference the same object many times.
+     * Adds the file sizes to a running total. Guards against a volume that projects the same object
+     * many times.
      *
      * @throws PodConfigException if the total is too large
      */

@@ -41,8 +41,8 @@ public final class VolumeManager {
     private final VolumeOperationListener listener;
 
     /**
-     * @param configSource the source for starting Pods
-     * @param cachedSource the cached source for running Pods, whose volumes may lag behind
+     * @param configSource reads ConfigMaps and Secrets for Pods that are starting
+     * @param cachedSource reads them, possibly from a cache, for Pods that are already running
      */
     public VolumeManager(
             PodDirectories directories,
@@ -80,8 +80,8 @@ public final class VolumeManager {
     }
 
     /**
-     * Like {@link #prepare}, for a running Pod. A failing volume does not block the others: the
-     * last one is usually the service account token, which would expire.
+     * Updates the volumes of a running Pod. Continues after a failed volume, so that the service
+     * account token, usually the last volume, is still renewed.
      */
     public List<String> refresh(Pod pod, PodAddresses addresses) {
         var warnings = new ArrayList<String>();
@@ -99,15 +99,15 @@ public final class VolumeManager {
         return warnings;
     }
 
-    /** Returns whether {@link #refresh} can ever have anything to do. */
+    /** Returns whether any of the Pod's volumes needs periodic {@link #refresh} calls. */
     public boolean needsRefresh(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .anyMatch(volume -> plugins.of(volume).needsRefresh());
     }
 
     /**
-     * Returns the versions of the objects that {@link #refresh} would read; it is needed only when
-     * they change.
+     * Returns the resourceVersions of the ConfigMaps and Secrets in a Pod's volumes. Callers use
+     * them to detect changes that need a {@link #refresh}.
      */
     public List<String> sourceVersions(Pod pod) {
         var sources =
@@ -169,8 +169,8 @@ public final class VolumeManager {
     }
 
     /**
-     * Returns whether this agent started the Pod. Other clusters may run nodes with the same name
-     * on the same engine, and own the Pods they started.
+     * Returns whether this agent started the Pod. The container engine may also run Pods of another
+     * cluster's node with the same name.
      */
     public boolean owns(String uid) {
         return PodDirectories.isUid(uid) && Files.isDirectory(directories.of(uid));
@@ -228,8 +228,8 @@ public final class VolumeManager {
     }
 
     /**
-     * Releases volumes that other Pods may be waiting for, after all containers of the Pod have
-     * terminated. Idempotent.
+     * Unmounts a Pod's CSI volumes after its containers have terminated, so that other Pods can use
+     * them. Idempotent.
      */
     public void release(String uid) {
         try {

@@ -14,14 +14,17 @@ import java.util.List;
 /** Sets up one type of volume on the node and defines how containers may use it. */
 interface VolumePlugin {
 
-    /** Returns upstream's name of the directory for this type's volumes in a Pod's directory. */
+    /**
+     * Returns the name of the Pod subdirectory for this volume type, such as {@code
+     * kubernetes.io~secret}.
+     */
     String directory();
 
     /** Returns whether the volume is of this type. */
     boolean handles(Volume volume);
 
     /**
-     * Creates the missing parts of the volume and applies API changes. Idempotent.
+     * Sets up the volume, or updates it to match the current API objects. Idempotent.
      *
      * @throws IOException if a host operation fails
      * @throws dev.kaptan.agent.reference.PodConfigException if the volume is misconfigured
@@ -47,8 +50,8 @@ interface VolumePlugin {
     }
 
     /**
-     * Returns the volume's usage, or null if this type reports none. May block indefinitely if a
-     * server or driver is down.
+     * Returns the volume's usage, or null if this type reports none. May block indefinitely if an
+     * NFS server or CSI driver is down.
      */
     default @Nullable VolumeStats stats(Pod pod, Volume volume) throws IOException {
         return null;

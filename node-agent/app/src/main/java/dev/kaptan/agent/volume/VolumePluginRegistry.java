@@ -36,7 +36,9 @@ final class VolumePluginRegistry {
     }
 
     /**
-     * @throws PodConfigException for an unsupported volume type
+     * Returns the plugin that handles the volume.
+     *
+     * @throws PodConfigException if the volume type is not supported
      */
     VolumePlugin of(Volume volume) {
         return all.stream()

@@ -11,7 +11,10 @@ final class BackOffEventMessage {
 
     private BackOffEventMessage() {}
 
-    /** Returns an empty string if no event is needed, because the failure was already reported. */
+    /**
+     * Returns the event message. It is empty if the container failed to start for a reason other
+     * than an image pull, because that failure has its own event.
+     */
     static String of(Pod pod, PodPlan.BackedOffContainer held, PodWorkerState workerState) {
         var failure = workerState.failures().get(held.container());
         if (failure == null) {

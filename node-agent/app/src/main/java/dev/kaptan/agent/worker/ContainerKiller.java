@@ -35,8 +35,8 @@ public final class ContainerKiller {
     /**
      * A container that is being stopped.
      *
-     * @param deadline when it is killed at the latest
-     * @param stoppedEarly completes if it was stopped before the original deadline
+     * @param deadline the time at which the container is killed if it is still running
+     * @param stoppedEarly completes when a shortened grace period has stopped the container
      */
     private record Termination(
             Container container,
@@ -67,10 +67,10 @@ public final class ContainerKiller {
     }
 
     /**
-     * Returns once all containers have stopped.
+     * Stops the containers and blocks until all have exited.
      *
-     * @param pod the Pod at planning time; its grace period may have been shortened since
-     * @param address the Pod IP, for its preStop hooks
+     * @param pod the Pod when the action was planned; its grace period may be shorter by now
+     * @param address the Pod IP, which preStop hooks connect to
      */
     void kill(Pod pod, PodAction.KillContainers kill, String address) {
         var terminationOrdering = new TerminationOrdering(kill.targets());
@@ -88,7 +88,7 @@ public final class ContainerKiller {
                 });
     }
 
-    /** Stops the containers of an orphaned Pod, without preStop hooks because it has no spec. */
+    /** Stops the containers of an orphaned Pod. Its spec is gone, so no preStop hooks run. */
     void killOrphans(PodAction.KillContainers kill) {
         inParallel(
                 kill.targets(),
@@ -147,10 +147,11 @@ public final class ContainerKiller {
     }
 
     /**
-     * Kills a terminating Pod's containers at the earlier deadline if it was deleted again with a
-     * shorter grace period. Does not block.
+     * Kills a terminating Pod's containers sooner if the Pod was deleted again with a shorter grace
+     * period. Does not block.
      *
-     * @param pod the current Pod; null if its object is gone, which leaves no grace period
+     * @param pod the current Pod, or null if it no longer exists, which means a grace period of
+     *     zero
      */
     void shortenGracePeriod(String uid, @Nullable Pod pod) {
         if (terminations.isEmpty() || pod != null && !PodAccessors.isDeleted(pod)) {

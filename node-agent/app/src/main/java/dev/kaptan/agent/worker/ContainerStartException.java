@@ -11,9 +11,7 @@ final class ContainerStartException extends RuntimeException {
         this(reason, message, "");
     }
 
-    /**
-     * @param image the image that could not be pulled
-     */
+    /** Creates the exception for an image that could not be pulled. */
     ContainerStartException(String reason, String message, String image) {
         super(message);
         this.reason = reason;

@@ -67,8 +67,10 @@ public final class ContainerStarter {
     }
 
     /**
-     * @param target the ID of the container whose process namespace it shares, or null
-     * @throws ContainerStartException with the waiting reason, if it could not be started
+     * Ensures that the image is present, then creates and starts the container.
+     *
+     * @param target the ID of the container whose process namespace to join, or null
+     * @throws ContainerStartException with the reason for the container's Waiting state
      */
     void start(
             Pod pod,

@@ -13,7 +13,8 @@ import java.time.Duration;
 /** Runs a container's postStart and preStop hooks. */
 public final class LifecycleHookRunner {
     /**
-     * Keeps a hanging postStart hook from blocking the Pod worker. Upstream has no such timeout.
+     * The time limit for a postStart hook, so that it cannot block the Pod worker forever. Upstream
+     * has no such limit.
      */
     private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 

@@ -73,8 +73,8 @@ public final class PodActionExecutor {
     }
 
     /**
-     * Executes one action. A {@link ContainerRuntimeException}, {@link VolumeException} or {@link
-     * PodConfigException} means that the rest of the plan cannot be executed now.
+     * Executes one action. If it throws {@link ContainerRuntimeException}, {@link VolumeException}
+     * or {@link PodConfigException}, the caller must skip the rest of the plan.
      */
     void execute(Pod pod, PodAction podAction, PodWorkerState workerState) {
         switch (podAction) {
@@ -130,7 +130,7 @@ public final class PodActionExecutor {
         return sandbox == null || sandbox.ip() == null ? hostIp : sandbox.ip();
     }
 
-    /** Sets up missing volumes and devices. */
+    /** Sets up the Pod's volumes and devices that are not ready yet. */
     private void prepare(Pod pod) {
         try {
             runVolumeAction(pod, volumes::prepare);
@@ -146,8 +146,8 @@ public final class PodActionExecutor {
     }
 
     /**
-     * Releases the devices, then removes the Pod's directory, which is the agent's last record of
-     * the Pod.
+     * Releases the Pod's devices, then deletes its directory. The directory goes last because the
+     * agent forgets the Pod without it.
      */
     private void remove(String uid) {
         devices.release(uid);
@@ -159,7 +159,7 @@ public final class PodActionExecutor {
         devices.release(pod);
     }
 
-    /** Updates the volumes with content from the API. */
+    /** Updates the Pod's volumes whose content comes from the API server. */
     void refreshVolumes(Pod pod) {
         runVolumeAction(pod, volumes::refresh);
     }
@@ -175,14 +175,14 @@ public final class PodActionExecutor {
         }
     }
 
-    /** Returns whether {@link #refreshVolumes} can ever have anything to do. */
+    /** Returns whether the Pod has volumes that {@link #refreshVolumes} updates. */
     boolean volumesNeedRefresh(Pod pod) {
         return volumes.needsRefresh(pod);
     }
 
     /**
-     * Returns the versions of the volumes' sources, or the last known ones while the API server is
-     * unreachable.
+     * Returns the versions of the ConfigMaps and Secrets that the Pod mounts, or the last known
+     * versions if the API server is unreachable.
      */
     List<String> volumeSources(Pod pod, PodWorkerState workerState) {
         try {
@@ -263,7 +263,9 @@ public final class PodActionExecutor {
         }
     }
 
-    /** Returns the ID of the container whose process namespace this one shares, or null. */
+    /**
+     * Returns the ID of the container whose process namespace the named container joins, or null.
+     */
     private static @Nullable String target(Pod pod, String name, ObservedPod observed) {
         var desired = PodContainer.target(pod, name);
         var target = desired == null ? null : observed.latest(desired);

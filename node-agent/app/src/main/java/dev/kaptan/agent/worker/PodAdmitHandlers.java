@@ -22,9 +22,6 @@ public final class PodAdmitHandlers {
     private final BooleanSupplier shuttingDown;
     private final PredicateAdmitHandler admitHandler;
 
-    /**
-     * @param shuttingDown whether the host is shutting down
-     */
     public PodAdmitHandlers(
             SysctlAllowlist sysctls,
             AppArmorValidator appArmor,

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface PodApiWriter {
 
     /**
-     * Updates the status and returns the updated Pod; null if it was deleted or replaced by one
-     * with the same name.
+     * Updates the Pod's status. Returns the updated Pod, or null if the Pod was deleted or
+     * recreated.
      */
     @Nullable Pod updateStatus(Pod pod, PodStatus status);
 

@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 record PodDeviceActions(DraManager devices, PodEventSink events) {
 
     /**
-     * @throws RuntimeException if the Pod cannot start now
+     * Prepares the Pod's DRA devices.
+     *
+     * @throws RuntimeException if that fails, in which case the Pod cannot start yet
      */
     void prepare(Pod pod) {
         try {

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 public interface PodEventSink {
 
     /**
+     * Records a Normal event.
+     *
      * @param container the affected container, or null for the whole Pod
      */
     void normal(Pod pod, @Nullable String container, String reason, String message);

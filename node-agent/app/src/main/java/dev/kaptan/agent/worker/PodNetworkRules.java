@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** Applies the host's packet rules for Pods. */
+/** Installs the host's nftables rules for individual Pods. */
 public interface PodNetworkRules {
 
-    /** Does nothing, for hosts whose rules are managed elsewhere or do not exist. */
+    /** A no-op implementation, for hosts where this agent does not manage network rules. */
     PodNetworkRules NONE =
             new PodNetworkRules() {
                 @Override
@@ -23,10 +23,9 @@ public interface PodNetworkRules {
     void admit(Pod pod, String address);
 
     /**
-     * Called before each container starts.
+     * Ensures that the Pod's NetworkPolicies are enforced. Called before each container starts.
      *
-     * @return why the NetworkPolicies that select the Pod are not enforced; null if they are, or if
-     *     none selects it
+     * @return the reason for a failure, or null on success or if no policy selects the Pod
      */
     @Nullable String enforcePolicies(Pod pod, String address);
 }

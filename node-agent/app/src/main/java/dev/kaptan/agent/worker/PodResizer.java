@@ -23,6 +23,8 @@ public final class PodResizer {
     private final long nodeMemory;
 
     /**
+     * Creates the resizer.
+     *
      * @param nodeMemory the node's memory in bytes
      */
     public PodResizer(

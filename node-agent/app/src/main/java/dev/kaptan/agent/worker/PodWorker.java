@@ -33,24 +33,25 @@ import java.util.concurrent.locks.ReentrantLock;
 final class PodWorker implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
 
-    /** Marker for the next sync time: the Pod is fully removed. */
+    /** The value that a sync returns as its next sync time once the Pod is fully removed. */
     private static final Instant DONE = Instant.MIN.plusSeconds(1);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
-    /** The refresh interval for tokens and the downward API. */
+    /** How often ServiceAccount token and downward API volumes are refreshed. */
     private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
 
     /**
-     * The interval for comparing ConfigMap and Secret versions. Only a change triggers a full sync.
+     * How often to check whether mounted ConfigMaps and Secrets have changed, which triggers a
+     * sync.
      */
     private static final Duration VOLUME_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** The retry interval for a deferred resize. */
     private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
 
-    /** The admission retry interval for a Pod that waits for others to terminate. */
+    /** How often to retry admitting a Pod that must wait for other Pods to terminate. */
     private static final Duration ADMISSION_RETRY = Duration.ofSeconds(1);
 
     /**
@@ -113,7 +114,7 @@ final class PodWorker implements Runnable {
                 && !volumesChanged()) {}
     }
 
-    /** Returns whether the worker was woken before the given time. */
+    /** Waits until the worker is woken or the given time passes. Returns true if it was woken. */
     private boolean awaitWake(Instant until) throws InterruptedException {
         lock.lock();
         try {
@@ -150,7 +151,7 @@ final class PodWorker implements Runnable {
         }
     }
 
-    /** Syncs the Pod and returns the time of the next sync, unless the worker is woken earlier. */
+    /** Syncs the Pod and returns when the next sync is due. */
     private Instant sync() {
         finished = false;
         refreshablePod = null;
@@ -245,8 +246,8 @@ final class PodWorker implements Runnable {
         context.events().warning(pod, null, reason, why);
         workerState.setWritten(
                 context.api().updateStatus(pod, PodStatusGenerator.rejected(pod, reason, why)));
-        // Delay the next sync if the status was not written, as for a static Pod without a mirror
-        // Pod.
+        // Sync again at once if the status was written. Otherwise wait, for example for a static
+        // Pod that has no mirror Pod yet.
         return context.clock().instant().plus(workerState.hasWritten() ? Duration.ZERO : MAX_RETRY);
     }
 
@@ -340,7 +341,7 @@ final class PodWorker implements Runnable {
                         new PodStatusInput(
                                 view, plan.backedOff(), workerState.messages(), context.hostIp()));
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
-            // Release the devices before reporting termination, after which other Pods may use
+            // Release the devices first: once the Pod is reported as terminated, other Pods may get
             // them.
             context.steps().releaseDevices(pod);
         }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * The dependencies shared by all Pod workers.
  *
- * @param onPodStarted receives the time from first seeing each Pod until it ran
+ * @param onPodStarted receives each Pod's startup latency, measured from when it was first seen
  * @param hostIp the node's address
  */
 public record PodWorkerContext(

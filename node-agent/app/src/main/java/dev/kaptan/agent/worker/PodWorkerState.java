@@ -43,7 +43,7 @@ final class PodWorkerState {
         return volumesRefreshed;
     }
 
-    /** Returns the versions of the volumes' sources at the last refresh. */
+    /** Returns the versions of the mounted ConfigMaps and Secrets at the last volume refresh. */
     List<String> volumeSources() {
         return volumeSources;
     }
@@ -98,8 +98,9 @@ final class PodWorkerState {
     }
 
     /**
-     * Records the rejected resize (empty for none) and returns whether it differs from the previous
-     * one.
+     * Records a rejected resize and returns whether it differs from the previous rejection.
+     *
+     * @param size identifies the rejection; empty if the resize was not rejected
      */
     boolean isNewlyRejected(String size) {
         boolean changed = !size.equals(rejectedResize);

@@ -37,10 +37,10 @@ public final class PodWorkers implements AutoCloseable {
     }
 
     /**
-     * Wakes the worker of a Pod in case it has missed an event. Skips finished Pods: there may be
-     * thousands, and any change wakes them anyway.
+     * Wakes the worker of a Pod in case it has missed an event. Skips finished Pods, because there
+     * may be thousands of them.
      *
-     * @return whether it was woken
+     * @return whether the worker was woken
      */
     public boolean resync(String uid) {
         if (isFinished(uid)) {

@@ -15,7 +15,10 @@ public final class ProbeResultListener implements ProbeManager.ProbeListener {
         this.events = events;
     }
 
-    /** Sets the workers, which are created after the probe manager because they depend on it. */
+    /**
+     * Sets the Pod workers. They depend on the probe manager, so they are created after this
+     * listener.
+     */
     public void setWorkers(PodWorkers workers) {
         this.workers = workers;
     }

@@ -32,7 +32,9 @@ public final class RuntimePodCache {
     private long served;
 
     /**
-     * @param owned whether the Pod with a given UID belongs to this agent
+     * Creates the cache.
+     *
+     * @param owned tests whether the Pod with a given UID belongs to this agent
      * @param onRelist receives the duration of each relist, including failed ones
      */
     public RuntimePodCache(
@@ -50,16 +52,14 @@ public final class RuntimePodCache {
         return pods;
     }
 
-    /**
-     * @param changed receives the uid of each Pod that has changed
-     */
+    /** Sets the listener that receives the UID of each Pod whose runtime state has changed. */
     public void onChange(Consumer<String> changed) {
         this.changed = changed;
     }
 
     /**
-     * Lists all sandboxes and containers again. Concurrent callers share the next list, so every
-     * caller sees the effects of what it did before the call.
+     * Lists all sandboxes and containers again. Concurrent callers share one relist, which always
+     * starts after their calls, so the result includes their earlier changes.
      */
     public void relist() {
         long requestNumber = requests.incrementAndGet();

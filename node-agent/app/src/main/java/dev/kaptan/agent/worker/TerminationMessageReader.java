@@ -15,7 +15,10 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads container termination messages from their file, or else from the tail of their log. */
+/**
+ * Reads a container's termination message from its terminationMessagePath file or the end of its
+ * log.
+ */
 public final class TerminationMessageReader {
     private static final int MAX_BYTES = 4096;
     private static final int MAX_LOG_BYTES = 2048;
@@ -30,9 +33,9 @@ public final class TerminationMessageReader {
     }
 
     /**
-     * Returns the messages by container ID.
+     * Returns the termination messages of the exited containers, by container ID.
      *
-     * @param known the messages read earlier; a message never changes
+     * @param known the messages from an earlier call, which are not read again
      */
     Map<String, String> of(ObservedPod observed, Map<String, String> known) {
         var messages = new HashMap<String, String>();

@@ -30,7 +30,9 @@ final class TerminationOrdering {
         }
     }
 
-    /** Waits until all earlier containers have exited, or until the timeout. */
+    /**
+     * Waits until all containers with a lower termination order have exited, or until the timeout.
+     */
     void await(int order, Duration atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         for (var earlier : remaining.headMap(order).values()) {

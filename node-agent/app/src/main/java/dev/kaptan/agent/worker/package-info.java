@@ -1,6 +1,6 @@
 /**
- * The Pod workers: one thread per Pod that observes, plans, reports status and executes the plan.
- * The planner decides what a Pod needs.
+ * The Pod workers. Each Pod has a thread that reads its runtime state, asks the planner for the
+ * next actions, updates the Pod's status and executes those actions.
  */
 @NullMarked
 package dev.kaptan.agent.worker;

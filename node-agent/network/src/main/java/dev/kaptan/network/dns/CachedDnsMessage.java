@@ -64,7 +64,7 @@ record CachedDnsMessage(byte[] wire, List<Integer> ttlOffsets, Instant received)
         return wire.length;
     }
 
-    /** Returns a copy with the remaining TTLs. */
+    /** Returns a copy of the response with each TTL reduced by the time spent in the cache. */
     Message at(Instant now) throws IOException {
         int age = (int) Duration.between(received, now).toSeconds();
         var copy = ByteBuffer.wrap(wire.clone());

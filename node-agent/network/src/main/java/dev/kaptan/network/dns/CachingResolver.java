@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Caches upstream DNS responses for their TTL, but at most {@link #MAX_TTL}, because a laptop may
- * change networks. Negative responses are cached according to the zone's SOA (RFC 2308). Failures
- * are not cached.
+ * Caches upstream DNS responses for their TTL. The TTL is capped at {@link #MAX_TTL}, because a
+ * laptop may change networks. Negative responses are cached according to the zone's SOA record (RFC
+ * 2308). Failures are not cached.
  */
 final class CachingResolver implements UpstreamResolver {
 

@@ -12,7 +12,7 @@ import java.net.InetAddress;
  */
 final class ConcurrencyLimitedResolver implements UpstreamResolver {
 
-    /** The client's address. If unbound, the query counts as the host's own. */
+    /** The address of the client that sent the current query. Defaults to loopback if unbound. */
     static final ScopedValue<InetAddress> CLIENT = ScopedValue.newInstance();
 
     static final int MAX_CONCURRENT = 500;

@@ -23,10 +23,12 @@ final class DnsListener implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsListener.class);
 
-    /** The limit of RFC 1035. Clients advertise larger sizes with EDNS (RFC 6891). */
+    /**
+     * The UDP message size limit of RFC 1035, which applies unless the client uses EDNS (RFC 6891).
+     */
     private static final int MIN_UDP_PAYLOAD = 512;
 
-    /** Avoids IP fragmentation, as agreed for DNS Flag Day 2020. */
+    /** The largest UDP message size, chosen to avoid IP fragmentation (DNS Flag Day 2020). */
     private static final int MAX_UDP_PAYLOAD = 1232;
 
     /**
@@ -62,9 +64,7 @@ final class DnsListener implements Closeable {
         return open(dnsResponder, TCP_TIMEOUT);
     }
 
-    /**
-     * @param timeout the timeout for each query over TCP
-     */
+    /** Listens on a free loopback port, with the given timeout for each TCP query. */
     static DnsListener open(DnsResponder dnsResponder, Duration timeout) throws IOException {
         var handler = new DnsQueryHandler(dnsResponder);
         for (int attempt = 0; ; attempt++) {
@@ -81,7 +81,7 @@ final class DnsListener implements Closeable {
         }
     }
 
-    /** Opens a second listener that gives the same responses. */
+    /** Opens another listener with the same query handler on the given address. */
     DnsListener copyAt(InetSocketAddress address) throws IOException {
         return bind(handler, address, timeout);
     }
@@ -115,7 +115,7 @@ final class DnsListener implements Closeable {
             } catch (IOException e) {
                 continue; // the socket is closed, or the client is unreachable
             }
-            // Excess queries are dropped here, and clients retry.
+            // Drop the query if too many are in progress. The client will retry.
             if (limiter.tryAcquire(packet.getAddress())) {
                 Thread.ofVirtual().start(() -> answer(packet));
             }
@@ -143,7 +143,8 @@ final class DnsListener implements Closeable {
     }
 
     /**
-     * Drops the records that do not fit and sets the TC flag. Some clients use the partial answer.
+     * Serializes a response. If it exceeds the size, drops the records that do not fit and sets the
+     * TC (truncated) flag.
      */
     static byte[] truncateToFit(Message answer, int size) {
         var whole = answer.toWire();

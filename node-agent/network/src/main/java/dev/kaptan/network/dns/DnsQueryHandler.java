@@ -24,11 +24,11 @@ final class DnsQueryHandler {
     }
 
     /**
-     * Parses a query. If it is malformed after the header, returns a message with no sections,
-     * which gets an error response.
+     * Parses a query. If only its header is valid, returns a message without a question, which is
+     * answered with an error.
      *
-     * @throws IOException if the message must be ignored, such as a response, which could cause a
-     *     loop between two servers
+     * @throws IOException if the bytes are too short or are a response; answering a response could
+     *     cause a loop between two servers
      */
     static Message read(byte[] bytes) throws IOException {
         if (bytes.length < HEADER_BYTES || (bytes[FLAGS] & QR_FLAG) != 0) {

@@ -38,7 +38,7 @@ final class DnsResponder {
         this.upstream = upstream;
     }
 
-    /** Always returns a response, which may carry an error code. */
+    /** Answers a query. Failures are reported in the response code, not thrown. */
     Message answer(Message query, boolean overTcp) {
         var question = query.getQuestion();
         if (query.getHeader().getOpcode() != Opcode.QUERY) {
@@ -158,7 +158,10 @@ final class DnsResponder {
         return reply;
     }
 
-    /** Returns the SOA record that sets the negative caching time (RFC 2308). */
+    /**
+     * Returns the zone's SOA record, which tells clients how long to cache negative answers (RFC
+     * 2308).
+     */
     private Record authority() {
         var domain = zone.domain();
         return new SOARecord(

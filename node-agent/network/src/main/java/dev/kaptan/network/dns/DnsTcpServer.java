@@ -36,7 +36,9 @@ final class DnsTcpServer implements AutoCloseable {
     private final Map<Socket, Long> open = new ConcurrentHashMap<>();
 
     /**
-     * @param timeout the limit for receiving one query and sending its response
+     * Creates the server.
+     *
+     * @param timeout the time limit for receiving one query and sending its response
      */
     DnsTcpServer(DnsQueryHandler handler, ServerSocket server, Duration timeout) {
         this.handler = handler;
@@ -51,10 +53,10 @@ final class DnsTcpServer implements AutoCloseable {
                 server.setSoTimeout(open.isEmpty() ? 0 : (int) timeout.dividedBy(4).toMillis());
                 admit(server.accept());
             } catch (SocketTimeoutException e) {
-                // time to check the open connections
+                // accept() timed out, so that slow connections can be closed below
             } catch (IOException e) {
                 LOG.debug("failed to accept a DNS connection: {}", e.toString());
-                // avoids a busy loop when file descriptors run out
+                // Pause, to avoid a busy loop when the process has run out of file descriptors.
                 LockSupport.parkNanos(AFTER_FAILURE_NANOS);
             }
             closeSlowConnections();
@@ -72,8 +74,8 @@ final class DnsTcpServer implements AutoCloseable {
     }
 
     /**
-     * Closes connections whose query exceeds the timeout. A slow client could evade a socket
-     * timeout.
+     * Closes connections whose current query exceeds the timeout. A socket read timeout would not
+     * catch a client that sends one byte at a time.
      */
     private void closeSlowConnections() {
         long now = System.nanoTime();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record HeadlessEndpoint(String label, String address, List<EndpointPort> ports) {
 
-    /** Returns the ready endpoints. A Service may publish not-ready endpoints as ready. */
+    /** Returns the ready IPv4 endpoints of the EndpointSlices. */
     static Stream<HeadlessEndpoint> of(Collection<EndpointSlice> slices) {
         return slices.stream()
                 .filter(slice -> "IPv4".equals(slice.getAddressType()))

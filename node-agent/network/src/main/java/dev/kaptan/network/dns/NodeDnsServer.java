@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 
 /**
- * The DNS server of a host's Pods. It listens on loopback and on the Pod bridge, where the service
- * proxy sends the queries for the cluster's DNS Service.
+ * The DNS server for the Pods on this host. It listens on loopback and on the Pod bridge. The
+ * service proxy routes traffic for the cluster DNS Service to the bridge address.
  */
 public final class NodeDnsServer implements AutoCloseable {
 
@@ -40,7 +40,7 @@ public final class NodeDnsServer implements AutoCloseable {
         return new NodeDnsServer(DnsListener.open(new DnsResponder(zone, upstreamResolver)));
     }
 
-    /** Also listens on the same port of this IP address, as soon as the host has that address. */
+    /** Also listens on the given IP address, with the same port, once the host has that address. */
     public void listenAt(String address) {
         bridge = RetryingSocketBinder.start(new InetSocketAddress(address, port()), port::copyAt);
     }

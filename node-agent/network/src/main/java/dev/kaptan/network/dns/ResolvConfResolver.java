@@ -20,7 +20,10 @@ final class ResolvConfResolver implements UpstreamResolver {
         this.file = file;
     }
 
-    /** Reads the file for each query, because a laptop may change networks. */
+    /**
+     * Tries each name server in turn. Rereads resolv.conf every time, because a laptop may change
+     * networks.
+     */
     @Override
     public Message resolve(Message question, boolean overTcp) throws IOException {
         IOException last = new IOException(file + " lists no nameserver");

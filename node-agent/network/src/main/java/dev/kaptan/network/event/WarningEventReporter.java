@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Emits warning Events for the problems that each full sync finds. A problem is reported once for
- * as long as it persists. Not thread-safe.
+ * Emits warning Events for the problems that a controller finds in each full sync. A problem that
+ * persists across syncs is reported only once. Not thread-safe.
  */
 public final class WarningEventReporter {
 
     /**
-     * How long a problem must persist to be reported, since a referenced object is often created
-     * shortly afterwards.
+     * How long {@link #addIfPersistent} waits before it reports a problem. A missing object is
+     * often created moments later.
      */
     public static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
@@ -62,9 +62,10 @@ public final class WarningEventReporter {
     }
 
     /**
-     * Ends a sync and discards the problems that it did not add.
+     * Ends a sync and forgets the problems that were not added during it.
      *
-     * @return whether a deferred problem needs another sync after {@link #GRACE_PERIOD}
+     * @return whether a problem is still within its {@link #GRACE_PERIOD}, so that the caller must
+     *     sync again later
      */
     public boolean endSync() {
         boolean waits = !current.containsAll(deferred.keySet());

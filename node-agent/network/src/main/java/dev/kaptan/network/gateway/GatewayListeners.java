@@ -57,7 +57,9 @@ final class GatewayListeners {
     private List<String> addresses = List.of();
 
     /**
-     * @param service the Service whose traffic is routed to these ports
+     * Creates the listeners of a Gateway.
+     *
+     * @param service the Gateway's Service, whose traffic is routed to the listeners
      */
     GatewayListeners(ObjectKey service, HttpProxyServer server, ServiceProxy serviceProxy) {
         this.service = service;
@@ -66,7 +68,7 @@ final class GatewayListeners {
     }
 
     /**
-     * @param desired the configuration of each Gateway port
+     * Opens, updates and closes ports to match the desired configuration, keyed by Gateway port.
      */
     void update(Map<Integer, PortConfig> desired) {
         var changed = new HashSet<Integer>();

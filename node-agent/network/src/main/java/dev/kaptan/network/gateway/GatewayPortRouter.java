@@ -31,7 +31,9 @@ import java.util.stream.Stream;
  */
 final class GatewayPortRouter implements HttpRouter {
 
-    /** Oldest first, because the oldest route wins between equal rules. */
+    /**
+     * Orders routes oldest first, because the oldest route wins when rules are equally specific.
+     */
     static final Comparator<ResolvedRoute> BY_AGE =
             Comparator.<ResolvedRoute, String>comparing(each ->
                             String.valueOf(each.route().getMetadata().getCreationTimestamp()))
@@ -39,7 +41,7 @@ final class GatewayPortRouter implements HttpRouter {
 
     private record MatchAction(RequestMatch match, HttpRouteRuleAction action) {}
 
-    /** Keyed by listener hostname, then by route hostname. */
+    /** The route matches and their actions, by listener hostname and then by route hostname. */
     private final Map<String, Map<String, List<MatchAction>>> listeners = new HashMap<>();
 
     private GatewayPortRouter() {}
@@ -73,8 +75,8 @@ final class GatewayPortRouter implements HttpRouter {
     }
 
     /**
-     * Returns the distinct listeners that a route attaches to. Without deduplication, 32 references
-     * to the same 64 listeners would multiply one route's rules until memory runs out.
+     * Returns the listeners that a route attaches to, without duplicates. Repeated parentRefs would
+     * otherwise multiply the route's rules and could exhaust memory.
      */
     static List<RouteAttachment.ListenerHostnames> attachedListeners(
             HTTPRoute route, ResolvedGateway gateway, GatewayReferenceResolver references) {

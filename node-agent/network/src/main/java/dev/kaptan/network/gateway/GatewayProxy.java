@@ -35,8 +35,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * Serves the cluster's Gateways on this host. Until a Gateway has a Service, it watches only
- * Services, which the host watches anyway.
+ * Serves the cluster's Gateways on this host. It starts watching Gateway API resources only once a
+ * Service for a Gateway exists.
  */
 public final class GatewayProxy implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class GatewayProxy implements AutoCloseable {
         ROUTES
     }
 
-    /** The resources held while at least one Gateway is served. */
+    /** The HTTP server and per-Gateway listeners, which exist only while a Gateway is served. */
     private record ActiveProxy(HttpProxyServer server, Map<String, GatewayListeners> gateways) {}
 
     private final SharedInformers informers;
@@ -68,8 +68,8 @@ public final class GatewayProxy implements AutoCloseable {
      *
      * @param clusterInformers opens informers that may read Gateways, routes, ReferenceGrants and
      *     Namespaces
-     * @param secrets null to disable HTTPS
-     * @param serviceProxy routes Service traffic to the server
+     * @param secrets the TLS Secrets, or null to disable HTTPS
+     * @param serviceProxy routes the traffic of each Gateway's Service to this proxy
      * @param policyCheck checks NetworkPolicies for requests to Pods
      */
     public GatewayProxy(

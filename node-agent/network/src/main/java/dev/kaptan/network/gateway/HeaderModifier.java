@@ -15,6 +15,8 @@ import java.util.function.Function;
 record HeaderModifier(List<HTTPHeaderFilter> filters) implements Consumer<HttpFields.Mutable> {
 
     /**
+     * Collects the header modifiers of a rule's filters.
+     *
      * @param kind selects the request or response header modifier of a filter
      */
     static HeaderModifier of(

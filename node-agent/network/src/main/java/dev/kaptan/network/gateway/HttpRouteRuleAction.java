@@ -38,6 +38,8 @@ final class HttpRouteRuleAction {
     private final @Nullable Duration backendTimeout;
 
     /**
+     * Creates the action for a rule.
+     *
      * @param port the listener's port
      * @param random returns a random number below its argument
      */
@@ -61,15 +63,12 @@ final class HttpRouteRuleAction {
         return filters.stream().map(kind).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    /** Parses a timeout. Returns null, for no timeout, if it is unset or zero. */
+    /** Parses a timeout. Returns null (no timeout) if the value is unset or zero. */
     private static @Nullable Duration parseTimeout(@Nullable String text) {
         var duration = text == null ? Duration.ZERO : GoDuration.parseNonNegative(text);
         return duration.isZero() ? null : duration;
     }
 
-    /**
-     * @param matched the path rule that matched the request
-     */
     RoutingDecision apply(Request incoming, PathRule matched) {
         var problem = plan.problem();
         if (problem != null) {
@@ -95,7 +94,9 @@ final class HttpRouteRuleAction {
         return new RoutingDecision.Reject(HttpStatus.INTERNAL_SERVER_ERROR_500, message);
     }
 
-    /** Picks a backend in proportion to its weight, including invalid backends. */
+    /**
+     * Picks a backend at random, in proportion to its weight. Invalid backends can be picked too.
+     */
     private @Nullable ResolvedBackend chooseBackend() {
         int sum = plan.backends().stream().mapToInt(ResolvedBackend::weight).sum();
         int left = sum == 0 ? 0 : random.applyAsInt(sum);

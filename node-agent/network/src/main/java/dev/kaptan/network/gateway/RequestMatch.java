@@ -31,7 +31,7 @@ record RequestMatch(
         Map<String, String> headers,
         Map<String, String> parameters) {
 
-    /** The match precedence that the Gateway API specifies. */
+    /** Orders matches by the precedence that the Gateway API specifies. */
     static final Comparator<RequestMatch> ORDER =
             Comparator.<RequestMatch, Boolean>comparing(each -> !each.path.exact())
                     .thenComparing(each -> -each.path.path().length())
@@ -41,7 +41,7 @@ record RequestMatch(
 
     private static final Set<String> PATHS = Set.of("Exact", "PathPrefix");
 
-    /** Returns null if the match has an unsupported condition and therefore matches nothing. */
+    /** Converts an HTTPRoute match. Returns null if it has an unsupported condition. */
     static @Nullable RequestMatch of(HTTPRouteMatch match) {
         var path = match.getPath();
         var type = path == null ? "PathPrefix" : requireNonNullElse(path.getType(), "PathPrefix");

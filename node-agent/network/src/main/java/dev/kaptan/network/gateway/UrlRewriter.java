@@ -20,7 +20,9 @@ final class UrlRewriter {
     private UrlRewriter() {}
 
     /**
-     * @param matched the matched prefix, which the filter may replace
+     * Returns the request path after applying the filter's path modifier, if any.
+     *
+     * @param matched the matched prefix, which {@code ReplacePrefixMatch} replaces
      */
     static String path(HttpURI uri, @Nullable HTTPPathModifier change, PathRule matched) {
         var path = uri.getPath();

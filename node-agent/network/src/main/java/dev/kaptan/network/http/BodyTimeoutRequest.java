@@ -29,7 +29,9 @@ final class BodyTimeoutRequest extends Request.Wrapper {
     private volatile @Nullable BodyTimeoutException timedOut;
 
     /**
-     * @param timeout the timeout between two chunks of the body
+     * Wraps a request.
+     *
+     * @param timeout the longest allowed pause between two chunks of the body
      */
     BodyTimeoutRequest(Request request, Duration timeout) {
         super(request);

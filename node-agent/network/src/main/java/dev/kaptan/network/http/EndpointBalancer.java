@@ -29,7 +29,8 @@ public final class EndpointBalancer implements BackendSelector {
     private final RandomGenerator random;
 
     /**
-     * The endpoints of each Service port, dropped when the Service or its EndpointSlices change.
+     * The cached endpoints of each Service port. A Service's entry is removed when it or its
+     * EndpointSlices change.
      */
     private final Map<ObjectKey, Map<ServiceBackend, List<BackendEndpoint>>> cachedServers =
             new ConcurrentHashMap<>();

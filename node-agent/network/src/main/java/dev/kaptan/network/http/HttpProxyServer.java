@@ -49,8 +49,8 @@ public final class HttpProxyServer implements AutoCloseable {
     private static final Duration CLIENT_BODY_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The maximum number of connections per port that wait for a request. The same JVM may also
-     * serve the API.
+     * The limit on idle client connections per port. It protects the API server, which may share
+     * this JVM.
      */
     static final int MAX_IDLE_CONNECTIONS = 2_000;
 
@@ -79,7 +79,7 @@ public final class HttpProxyServer implements AutoCloseable {
     }
 
     /**
-     * @param bodyTimeout the longest pause allowed while a client sends a body
+     * Creates the proxy with a custom limit on how long a client may pause while sending a body.
      */
     HttpProxyServer(
             BackendSelector backendSelector, NetworkPolicyCheck policyCheck, Duration bodyTimeout) {
@@ -102,7 +102,7 @@ public final class HttpProxyServer implements AutoCloseable {
     }
 
     /**
-     * Makes servers opened from now on also listen on this IP address, where Pods can reach them.
+     * Sets an additional listen address, which Pods can reach, for servers opened after this call.
      */
     public HttpProxyServer listeningAt(String address) {
         bridgeAddress = address;
@@ -152,7 +152,7 @@ public final class HttpProxyServer implements AutoCloseable {
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         http.setResponseHeaderSize(MAX_HEADER_BYTES);
         http.setHttpCompliance(HttpCompliance.RFC7230);
-        // URIs are forwarded unchanged, and the Pod validates them
+        // Accept any URI: the proxy forwards it unchanged, and the backend Pod validates it.
         http.setUriCompliance(UriCompliance.UNSAFE);
         if (certificates != null) {
             http.addCustomizer(new SecureRequestCustomizer(false));

@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Checks whether {@code localhost} ports are free. The user's own programs take precedence over
- * Services.
+ * Checks whether {@code localhost} ports are free, so that a Service never takes a port from a
+ * program on the host.
  */
 public final class LocalhostPortChecker {
 
@@ -18,10 +18,8 @@ public final class LocalhostPortChecker {
     private LocalhostPortChecker() {}
 
     /**
-     * Returns the host addresses on which a Service may use these ports.
-     *
-     * @return an empty list if another process, such as another cluster, already listens on one of
-     *     them
+     * Returns the loopback address if all the ports are free on it. Returns an empty list if
+     * another process listens on any of them.
      */
     public static List<String> addresses(Collection<Integer> ports) {
         return ports.stream().allMatch(LocalhostPortChecker::isFree)

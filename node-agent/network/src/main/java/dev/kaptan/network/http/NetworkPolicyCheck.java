@@ -1,8 +1,8 @@
 package dev.kaptan.network.http;
 
 /**
- * Checks NetworkPolicies for a proxied request. The kernel cannot enforce them here, because it
- * sees packets from the host, which are always allowed.
+ * Checks NetworkPolicies for a proxied request. The nftables rules cannot do this, because the
+ * proxy connects from the host, and traffic from the host is always allowed.
  */
 @FunctionalInterface
 public interface NetworkPolicyCheck {

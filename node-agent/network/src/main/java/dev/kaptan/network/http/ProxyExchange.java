@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 final class ProxyExchange {
 
     /**
-     * The attempts per request. Retries are needed because a deleted Pod briefly remains an
-     * endpoint.
+     * The maximum attempts per request. A deleted Pod briefly remains an endpoint, so an attempt
+     * can fail.
      */
     private static final int MAX_ATTEMPTS = 3;
 
@@ -71,7 +71,9 @@ final class ProxyExchange {
     }
 
     /**
-     * @param tried the servers that already failed for this request
+     * Sends the request to an endpoint.
+     *
+     * @param tried the endpoints that already failed for this request
      */
     private void send(BackendEndpoint backendEndpoint, List<BackendEndpoint> tried) {
         backendEndpoint.activeRequests().incrementAndGet();
@@ -84,7 +86,8 @@ final class ProxyExchange {
                         .timeout(timeout(), TimeUnit.MILLISECONDS)
                         .onResponseContentSource(this::onResponse);
         if (!tried.isEmpty()) {
-            // Retry on a new, single-use connection: the tag bypasses the shared connection pool.
+            // Send a retry on a new, single-use connection. In Jetty, a tagged request does not use
+            // the shared pool.
             passed.tag(RETRY_TAG).headers(headers -> headers.put(HttpHeader.CONNECTION, "close"));
         }
         if (hasBody()) {
@@ -97,8 +100,8 @@ final class ProxyExchange {
     }
 
     /**
-     * Returns the request target for the Pod, one character per byte: Jetty decodes a request line
-     * as UTF-8, but encodes it as ISO-8859-1.
+     * Returns the path and query to send to the Pod, with one character per UTF-8 byte. Jetty
+     * decodes a request line as UTF-8 but encodes it as ISO-8859-1.
      */
     static String path(RoutingDecision.Forward forward, Request request) {
         var path = forward.path();

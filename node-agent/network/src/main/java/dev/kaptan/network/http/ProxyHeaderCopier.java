@@ -13,8 +13,8 @@ final class ProxyHeaderCopier {
     private ProxyHeaderCopier() {}
 
     /**
-     * Copies the request headers and sets the headers that identify the client. The client's own
-     * values for these are not trusted.
+     * Copies the request headers and sets the forwarding headers, such as X-Forwarded-For. Values
+     * that the client sent for those are not trusted.
      */
     static void copyRequestHeaders(
             Request request, HttpFields.Mutable headers, RoutingDecision.Forward forward) {

@@ -85,8 +85,8 @@ final class ReverseProxy extends Handler.Abstract {
             return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400, "the path contains a dot segment");
         }
-        // Reject targets that Jetty has altered while parsing, because they cannot be forwarded
-        // unchanged.
+        // Reject a URI with a fragment or invalid UTF-8. Jetty alters both, so they cannot be
+        // forwarded unchanged.
         if (uri.getFragment() != null || uri.getPathQuery().indexOf(NOT_UTF_8) >= 0) {
             return new RoutingDecision.Reject(
                     HttpStatus.BAD_REQUEST_400,
@@ -96,16 +96,16 @@ final class ReverseProxy extends Handler.Abstract {
     }
 
     /**
-     * Returns whether the router and the Pod interpret the path identically. With {@code
-     * /open/../closed} a client could reach a path that no rule exposes.
+     * Returns whether the path has no "." or ".." segments. With {@code /open/../closed}, a client
+     * could reach a path that no rule exposes.
      *
-     * @param path null if the request has none
+     * @param path the request path, or null if there is none
      */
     private static boolean hasNoDotSegments(@Nullable String path) {
         return path != null && !DOT_SEGMENT.matcher(path).find();
     }
 
-    /** Skips the Pods that NetworkPolicies block for this client. */
+    /** Returns a selector that skips the Pods that NetworkPolicies forbid this client to reach. */
     private BackendSelector allowedServers(Request request) {
         var from = Request.getRemoteAddr(request);
         return (target, tried) -> {

@@ -30,8 +30,8 @@ public final class SniKeyManager extends X509ExtendedKeyManager {
      * Creates the key manager.
      *
      * @param identities the certificates by hostname
-     * @param names maps a lowercase hostname, empty without SNI, to the keys to try, most specific
-     *     first
+     * @param names maps the lowercase SNI name (empty if none was sent) to the hostnames to look up
+     *     in {@code identities}, most specific first
      */
     public SniKeyManager(
             Supplier<Map<String, TlsCertificate>> identities,
@@ -40,7 +40,7 @@ public final class SniKeyManager extends X509ExtendedKeyManager {
         this.names = names;
     }
 
-    /** The alias is the certificate's key in the map. */
+    /** Returns the hostname under which the best matching certificate is stored, as its alias. */
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, SSLEngine engine) {

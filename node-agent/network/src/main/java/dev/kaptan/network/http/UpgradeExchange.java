@@ -111,7 +111,7 @@ final class UpgradeExchange implements TunnelConnection.Backend {
         } else {
             var out = Content.Sink.asOutputStream(response);
             reply.body().transferTo(out);
-            // Close only on success, so that the client does not treat a truncated body as
+            // Close the stream only after a complete copy, so that a truncated body does not look
             // complete.
             out.close();
             end();

@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
 import java.net.URI;
 
 /**
- * A request to a Pod whose target is sent as given. Jetty's {@code path(String)} parses a target as
- * a URI reference, in which {@code //api/users} is the host {@code api} and the path {@code
- * /users}.
+ * A request to a Pod whose path and query are sent unchanged. Jetty's {@code path(String)} would
+ * parse {@code //api/users} as the host {@code api} and the path {@code /users}.
  */
 final class VerbatimRequest extends HttpRequest {
 
@@ -18,7 +17,9 @@ final class VerbatimRequest extends HttpRequest {
     private final @Nullable String query;
 
     /**
-     * @param target the path and query, one character per byte
+     * Creates the request.
+     *
+     * @param target the path and query, with one character per byte
      */
     VerbatimRequest(HttpClient client, BackendEndpoint backendEndpoint, String target) {
         super(client, new HttpConversation(), URI.create("http://" + authority(backendEndpoint)));

@@ -14,8 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Explains why an Ingress backend cannot receive requests, regardless of its Pods. Has no side
- * effects.
+ * Checks that an Ingress backend refers to a usable Service port. It does not check for ready Pods.
  */
 final class IngressBackendValidator {
 

@@ -26,8 +26,10 @@ final class IngressCertificates {
     private volatile Map<String, TlsCertificate> identities = Map.of();
 
     /**
-     * @param secrets null if Secrets may not be read
-     * @param changed called when the certificates need another update
+     * Creates an empty set of certificates.
+     *
+     * @param secrets the TLS Secrets, or null if this host may not read them
+     * @param changed called when a Secret changes, so that the caller runs {@link #update}
      */
     IngressCertificates(@Nullable TlsSecretCache secrets, Runnable changed) {
         this.secrets = secrets;
@@ -40,6 +42,8 @@ final class IngressCertificates {
     }
 
     /**
+     * Reloads the certificates of all Ingresses.
+     *
      * @param problems called for each unusable certificate
      */
     void update(IngressHostOwnership owners, BiConsumer<Ingress, String> problems) {

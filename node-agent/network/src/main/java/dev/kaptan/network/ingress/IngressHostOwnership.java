@@ -66,8 +66,8 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     }
 
     /**
-     * Returns the hosts that the Ingress names but another namespace owns. A wildcard certificate
-     * is not a conflict, because it still serves the hosts of its own namespace.
+     * Returns the hosts that the Ingress names but another namespace owns. Wildcard TLS hosts are
+     * not counted, because their certificate can still serve the Ingress's own hosts.
      */
     List<String> conflicts(Ingress ingress) {
         return Stream.concat(
@@ -78,10 +78,10 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     }
 
     /**
-     * Chooses each host's certificate from the namespace that owns the host. The oldest certificate
-     * without hosts is the default.
+     * Chooses each host's certificate from the namespace that owns the host. The default
+     * certificate comes from the oldest TLS entry that lists no hosts.
      *
-     * @param offered the candidates, in the order of {@link #ingresses}
+     * @param offered the candidates, oldest Ingress first
      */
     <T> Map<String, T> certificates(List<CertificateCandidate<T>> offered) {
         var byNamespace = new HashMap<List<String>, T>();

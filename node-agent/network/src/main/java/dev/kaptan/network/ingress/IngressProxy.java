@@ -44,7 +44,10 @@ public final class IngressProxy implements AutoCloseable {
     /** The {@code spec.controller} of the IngressClasses that this proxy serves. */
     public static final String CONTROLLER = "kaptan.dev/ingress";
 
-    /** The Service that a controller creates for the first Ingress. */
+    /**
+     * The Service that receives all Ingress traffic. A controller creates it once an Ingress
+     * exists.
+     */
     public static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
 
     private static final Logger LOG = LoggerFactory.getLogger(IngressProxy.class);
@@ -71,7 +74,7 @@ public final class IngressProxy implements AutoCloseable {
     private @Nullable IngressInformers ingressInformers;
     private @Nullable HttpProxyServer server;
 
-    /** The informers that start with the first Ingress. */
+    /** The informers that are started only once an Ingress exists. */
     private record IngressInformers(
             Informer<IngressClass> classes,
             Informer<Service> services,
@@ -80,9 +83,9 @@ public final class IngressProxy implements AutoCloseable {
     /**
      * Creates the proxy.
      *
-     * @param serviceProxy routes Service traffic to the server
+     * @param serviceProxy routes the traffic of {@link #SERVICE} to this proxy
      * @param policyCheck checks NetworkPolicies for requests to Pods
-     * @param secrets null to disable HTTPS
+     * @param secrets the TLS Secrets, or null to disable HTTPS
      */
     public IngressProxy(
             SharedInformers informers,
@@ -204,7 +207,7 @@ public final class IngressProxy implements AutoCloseable {
         return known;
     }
 
-    /** Ingresses whose class names another controller are ignored. */
+    /** Returns false if the Ingress's class belongs to another controller. */
     private static boolean isServed(Ingress ingress, Iterable<IngressClass> classes) {
         var name = ingress.getSpec().getIngressClassName();
         if (name == null) {

@@ -32,7 +32,7 @@ final class IngressRouter {
 
     static final IngressRouter NONE = new IngressRouter(Map.of(), Map.of());
 
-    /** Matches every host. */
+    /** The host of a rule that names none, which matches every request host. */
     static final String ANY = "";
 
     private record PathRoute(PathRule rule, ServiceBackend serviceBackend) {
@@ -63,7 +63,7 @@ final class IngressRouter {
         var paths = new HashMap<String, List<PathRoute>>();
         var defaults = new HashMap<String, ServiceBackend>();
         owners.ingresses().forEach(ingress -> add(ingress, owners, paths, defaults));
-        // stable sort, so the oldest stays first
+        // The sort is stable, so the oldest Ingress stays first among equal paths.
         paths.values().forEach(each -> each.sort(PathRoute.ORDER));
         return new IngressRouter(paths, defaults);
     }
@@ -128,8 +128,8 @@ final class IngressRouter {
     }
 
     /**
-     * Returns whether a rule may override the host's default backend, which requires the same
-     * namespace.
+     * Returns whether a matching rule may override the default backend of a more specific host.
+     * Both must be in the same namespace.
      */
     private static boolean mayPrecede(
             ServiceBackend serviceBackend, @Nullable ServiceBackend fallback) {
@@ -138,7 +138,7 @@ final class IngressRouter {
                         fallback.service().namespace(), serviceBackend.service().namespace());
     }
 
-    /** Returns null for resource backends, which are not supported. */
+    /** Converts an Ingress backend. Returns null unless it refers to a Service port. */
     private static @Nullable ServiceBackend target(
             String namespace, @Nullable IngressBackend backend) {
         var service = backend == null ? null : backend.getService();
@@ -153,7 +153,8 @@ final class IngressRouter {
     }
 
     /**
-     * Returns the rule hosts that match a host, most specific first. A wildcard matches one label.
+     * Returns the Ingress rule hosts that can match a request host, most specific first. A wildcard
+     * covers one DNS label.
      */
     static List<String> hosts(String host) {
         int dot = host.indexOf('.');

@@ -61,7 +61,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     private final Map<ObjectKey, StartingPod> starting = new HashMap<>();
     private volatile Runnable wake = () -> {};
 
-    /** Used only by the proxy's thread. */
+    /** Computes the nftables rules for the policies. Updated only by the service proxy's thread. */
     private PolicyPlanner planner;
 
     private @Nullable PolicyInformers policyInformers;
@@ -137,10 +137,10 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     }
 
     /**
-     * Registers a Pod's IP before the API server has it.
+     * Registers the IP of a starting Pod before it appears in the Pod's status.
      *
-     * @return whether policies exist, in which case the Pod's first container must wait for the
-     *     rules
+     * @return whether any NetworkPolicy exists, in which case the Pod's containers must not start
+     *     until the rules are written
      */
     public boolean onPodStarting(Pod pod, String address) {
         if (policies.synced() && policies.store().size() == 0) {
@@ -251,7 +251,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     }
 
     /**
-     * Drops expired entries for starting Pods, because a Pod deleted while starting produces no
+     * Forgets starting Pods whose IP did not appear in time. A Pod deleted while starting sends no
      * further events.
      */
     private void expireStartingPods(PolicyInformers watched) {

@@ -104,7 +104,7 @@ final class NftIntervalSet implements NftObject {
         return ranges.size() == 1 ? elements : "@" + name;
     }
 
-    /** Returns the sets that {@link #expression} refers to. */
+    /** Returns this set if {@link #expression} refers to it, or nothing if that is a literal. */
     Stream<NftObject> structures() {
         return ranges.size() == 1 ? Stream.of() : Stream.of(this);
     }

@@ -24,7 +24,7 @@ sealed interface NftPodSet extends NftObject {
     /** Returns the Pod's elements in the set, or an empty list if it is not a member. */
     List<NftElementClaim> claims(PolicyPod pod, Map<String, String> namespaceLabels);
 
-    /** Returns the single namespace of its Pods, or null if there may be several. */
+    /** Returns the namespace that all members are in, or null if they may be in several. */
     @Nullable String namespace();
 
     @Override
@@ -38,9 +38,9 @@ sealed interface NftPodSet extends NftObject {
     }
 
     /**
-     * One peer of a rule.
+     * The selectors of one NetworkPolicy peer.
      *
-     * @param namespaces null for the policy's namespace
+     * @param namespaces the namespace selector, or null for the policy's own namespace
      */
     record PeerSelector(@Nullable LabelSelector namespaces, LabelSelector pods) {}
 
@@ -126,9 +126,9 @@ sealed interface NftPodSet extends NftObject {
     }
 
     /**
-     * The container ports with one of the given names, each with its Pod's address.
+     * The set of Pod addresses and port numbers that a rule's named ports resolve to.
      *
-     * @param ports in the format of {@link #key}
+     * @param ports the named ports, in the format of {@link #key}
      */
     record NamedPortSet(Set<String> ports, String name) implements NftPodSet {
 

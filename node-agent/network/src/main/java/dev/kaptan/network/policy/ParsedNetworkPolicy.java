@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * A parsed NetworkPolicy.
  *
- * @param pods selects the Pods in its namespace that it applies to
- * @param allowed the rules for each direction that it isolates
+ * @param pods the policy's {@code podSelector}
+ * @param allowed the rules for each direction in {@code policyTypes}
  */
 record ParsedNetworkPolicy(
         String namespace, LabelSelector pods, Map<TrafficDirection, List<PolicyRule>> allowed) {
@@ -46,11 +46,11 @@ record ParsedNetworkPolicy(
     private record SpecRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
 
     /**
-     * Parses a policy. If its rules are too large or invalid, it isolates its Pods and allows
-     * nothing.
+     * Parses a policy. If its rules are too large or invalid, the result denies all traffic in the
+     * policy's directions.
      *
-     * @param rejected receives the reason in that case
-     * @throws IllegalArgumentException if its {@code podSelector} is invalid
+     * @param rejected receives the reason when the rules are rejected
+     * @throws IllegalArgumentException if the {@code podSelector} is invalid
      */
     static ParsedNetworkPolicy of(NetworkPolicy policy, Consumer<String> rejected) {
         var namespace = policy.getMetadata().getNamespace();
@@ -142,7 +142,7 @@ record ParsedNetworkPolicy(
         return merged;
     }
 
-    /** Ignores IPv6 blocks, because Pod traffic is IPv4 only. */
+    /** Converts CIDRs to address ranges. Ignores IPv6 CIDRs, because Pod traffic is IPv4 only. */
     private static List<Range> ranges(List<String> cidrs) {
         return Ipv4Addresses.disjoint(cidrs).stream().map(Range::of).toList();
     }
@@ -176,8 +176,8 @@ record ParsedNetworkPolicy(
     }
 
     /**
-     * Returns the selector, or match-all for null. Throws now if it is invalid, so that only its
-     * own policy fails.
+     * Validates and returns a selector; null selects everything. Validating early keeps an invalid
+     * selector from breaking other policies.
      */
     private static LabelSelector validated(@Nullable LabelSelector selector) {
         if (selector == null) {

@@ -4,8 +4,8 @@ import dev.kaptan.network.proxy.NftObject;
 
 /**
  * The nftables base chains that filter Pod traffic to other Pods and to the host, after Service
- * DNAT. They exist only while there are policies. Unknown addresses pass, because they may be Pods
- * of another cluster on this host with the same CIDR.
+ * DNAT. They exist only while a NetworkPolicy exists. Packets of unknown addresses are not dropped,
+ * because another cluster on this host may use the same Pod CIDR.
  */
 record PolicyBaseChains() implements NftObject {
 
@@ -13,8 +13,8 @@ record PolicyBaseChains() implements NftObject {
     static final String DNS_CLIENTS = "dns_clients";
 
     /**
-     * The set of Pods whose egress policy allows any traffic at all. The HTTP proxy checks each of
-     * their requests.
+     * The set of egress-isolated Pods that may connect to the host's HTTP proxy, because they have
+     * at least one egress rule. The proxy then checks each request against the policies.
      */
     static final String PROXY_CLIENTS = "proxy_clients";
 

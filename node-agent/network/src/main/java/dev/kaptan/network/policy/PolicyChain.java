@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * The nftables chain shared by all Pods with the same policy rules.
  *
  * @param rules the nftables rules; the last one drops all remaining packets
- * @param policyRules the policy rules that they were generated from
- * @param name unique for each distinct list of rules
+ * @param policyRules the NetworkPolicy rules from which {@code rules} were generated
+ * @param name the chain name, which is unique for each distinct list of rules
  */
 record PolicyChain(List<String> rules, List<PolicyRule> policyRules, String name)
         implements NftChain {

@@ -8,20 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Limits what one NetworkPolicy can cost a node (ADR 41). */
+/** Size limits for one NetworkPolicy, which bound the load that it puts on a node (ADR 41). */
 final class PolicyLimits {
 
-    /**
-     * The limit for rules. Each becomes up to eight nftables rules in every selected Pod's chain.
-     */
+    /** The maximum number of rules in a policy. Each becomes up to eight nftables rules. */
     static final int MAX_RULES = 256;
 
-    /**
-     * The limit for peers, exceptions, ports and selector terms, which are evaluated for every Pod.
-     */
+    /** The maximum total of peers, {@code except} CIDRs, ports and selector terms in a policy. */
     static final int MAX_ENTRIES = 10_000;
 
-    /** The limit for Pod sets, each of which may contain every Pod in the cluster. */
+    /**
+     * The maximum number of nftables Pod sets that a policy may need. Each can hold every Pod in
+     * the cluster.
+     */
     static final int MAX_POD_SETS = 64;
 
     private PolicyLimits() {}

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Incrementally plans the nftables rules for NetworkPolicies. A Pod change is linear in its
- * namespace's policies and candidate sets, and a policy change in the Pods that it references. Does
- * no I/O. Not thread-safe.
+ * Plans the nftables rules for NetworkPolicies incrementally. A Pod change revisits only its
+ * namespace's policies and the sets that may contain the Pod. A policy change revisits only the
+ * Pods that the policy can refer to. Does no I/O. Not thread-safe.
  */
 final class PolicyPlanner {
 
@@ -42,13 +42,15 @@ final class PolicyPlanner {
     private final Map<String, Set<NftPodSet>> singleNamespaceSets = new HashMap<>();
     private final Set<NftPodSet> multiNamespaceSets = new HashSet<>();
 
-    /** The current set memberships, each as a set name and a Pod key. */
+    /** Records which Pods are in which nftables sets. Each entry joins a set name and a Pod key. */
     private final Set<String> members = new HashSet<>();
 
     private Map<String, List<NftElementClaim>> changes = new HashMap<>();
 
     /**
-     * @param dnsAddresses the addresses under which an {@code ipBlock} can match the host's DNS
+     * Creates the planner.
+     *
+     * @param dnsAddresses the IP addresses that an {@code ipBlock} can list to allow the host's DNS
      *     server
      */
     PolicyPlanner(List<String> dnsAddresses) {
@@ -80,7 +82,9 @@ final class PolicyPlanner {
     }
 
     /**
-     * @param pod null if it was deleted or has no IP of its own
+     * Adds, updates or removes a Pod.
+     *
+     * @param pod the Pod, or null if it was deleted or has no IP of its own
      */
     void updatePod(ObjectKey key, @Nullable PolicyPod pod) {
         var namespace = key.requiredNamespace();
@@ -104,9 +108,7 @@ final class PolicyPlanner {
         }
     }
 
-    /**
-     * @param policy null if it was deleted
-     */
+    /** Adds or updates a policy, or removes it if {@code policy} is null. */
     void updatePolicy(ObjectKey key, @Nullable ParsedNetworkPolicy policy) {
         var namespace = key.requiredNamespace();
         boolean wasOpen = policies.isEmpty();
@@ -198,7 +200,7 @@ final class PolicyPlanner {
         return pod == null ? Map.of() : namespaces.getOrDefault(pod.namespace(), Map.of());
     }
 
-    /** Adds a map element for each direction in which a policy isolates the Pod. */
+    /** Plans the map elements that send a Pod's traffic to its ingress and egress policy chains. */
     private void planPodRules(ObjectKey key, @Nullable PolicyPod pod) {
         var claims = new ArrayList<NftElementClaim>();
         if (pod != null && pod.local()) {
@@ -233,7 +235,8 @@ final class PolicyPlanner {
     }
 
     /**
-     * Returns the elements for the host-run servers (DNS, HTTP proxy) that a client may connect to.
+     * Returns the set elements that let a Pod reach the host's DNS server and HTTP proxy, if its
+     * egress rules allow that.
      */
     private List<NftElement> hostServers(PolicyPod client, List<PolicyRule> egress) {
         var elements = new ArrayList<NftElement>();

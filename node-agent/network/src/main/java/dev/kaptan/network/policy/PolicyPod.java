@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * The fields of a Pod that NetworkPolicies depend on.
  *
- * @param address its IPv4 address
- * @param local whether this host enforces its policies
+ * @param address the Pod's IPv4 address
+ * @param local whether the Pod runs on this host, which then enforces its policies
  */
 record PolicyPod(
         String namespace,
@@ -44,12 +44,12 @@ record PolicyPod(
     }
 
     /**
-     * Converts a Pod.
+     * Extracts the policy-relevant fields of a Pod.
      *
-     * @param address null if it has no IP yet
-     * @param nodes this host's Nodes
-     * @return null if the Pod has no IP of its own: host-network traffic is not filtered, and a
-     *     terminated Pod's IP may have been reused
+     * @param address the Pod IP, or null if it has none yet
+     * @param nodes the names of this host's Nodes
+     * @return null if the Pod has no IP, uses the host network, or has terminated (its IP may have
+     *     been reused)
      */
     static @Nullable PolicyPod of(Pod pod, @Nullable String address, Set<String> nodes) {
         var spec = pod.getSpec();
@@ -70,7 +70,8 @@ record PolicyPod(
     }
 
     /**
-     * Represents the host's DNS server as the CoreDNS Pod that policies are usually written for.
+     * Returns a stand-in CoreDNS Pod for the host's DNS server, so that policies that allow
+     * kube-dns match it.
      */
     static PolicyPod ofHostDns(String address) {
         return new PolicyPod(

@@ -23,7 +23,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
         ports = List.copyOf(ports);
     }
 
-    /** The other end of the connection. */
+    /** A {@code from} or {@code to} peer of a NetworkPolicy rule. */
     sealed interface RulePeer {
 
         record AnyPeer() implements RulePeer {}
@@ -46,7 +46,7 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
         record NamedPorts(NftPodSet.NamedPortSet group) implements RulePort {}
     }
 
-    /** Returns the sets whose elements depend on Pods. */
+    /** Returns the nftables Pod sets that this rule refers to. */
     Stream<NftPodSet> groups() {
         return structures().filter(NftPodSet.class::isInstance).map(NftPodSet.class::cast);
     }
@@ -74,6 +74,8 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
     }
 
     /**
+     * Returns whether one of the rule's peers matches an address.
+     *
      * @param pod the Pod with that address, or null if there is none
      */
     boolean hasPeer(String address, @Nullable PolicyPod pod, Map<String, String> namespaceLabels) {
@@ -90,8 +92,10 @@ record PolicyRule(List<RulePeer> peers, List<RulePort> ports) {
     }
 
     /**
+     * Returns whether the rule allows a destination port.
+     *
      * @param server the destination Pod, or null if the destination is not a Pod
-     * @param protocol in lowercase
+     * @param protocol the protocol in lowercase
      */
     boolean hasPort(@Nullable PolicyPod server, String protocol, int number) {
         return ports.isEmpty()

@@ -14,7 +14,8 @@ enum TrafficDirection {
     }
 
     /**
-     * Returns the name of the map from Pod address to chain, which is also the chain name prefix.
+     * Returns the name of this direction's nftables map from Pod address to policy chain. The chain
+     * names start with it too.
      */
     String map() {
         return name().toLowerCase(Locale.ROOT);

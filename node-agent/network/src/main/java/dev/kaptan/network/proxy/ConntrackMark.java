@@ -1,14 +1,14 @@
 package dev.kaptan.network.proxy;
 
 /**
- * The conntrack mark of UDP flows to an endpoint. It is the endpoint's address, so one call deletes
- * all its flows when the endpoint is removed.
+ * The conntrack mark of UDP flows to an endpoint. The mark is the endpoint's IP address, so one
+ * netlink call can delete all flows to a removed endpoint.
  */
 final class ConntrackMark {
 
     /**
-     * The pseudo endpoint that marks UDP flows to a node port without a Service. They are deleted
-     * when a Service gets the port, because they would bypass it.
+     * The placeholder address that marks UDP flows to an unused node port. These flows are deleted
+     * when a Service takes the port, because they would otherwise bypass the Service.
      */
     static final String NO_ENDPOINT = "255.255.255.255";
 

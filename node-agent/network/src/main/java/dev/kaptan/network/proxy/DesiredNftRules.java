@@ -21,7 +21,10 @@ final class DesiredNftRules {
 
     private record ElementKey(String set, String key) {}
 
-    /** The owner of a claim, with its sort keys. */
+    /**
+     * The owner of an {@link NftElementClaim}, with the fields that rank it against competing
+     * owners.
+     */
     private record Claimant(NftElementClaim.Precedence precedence, String since, String owner) {
 
         static final Comparator<Claimant> ORDER =
@@ -34,18 +37,24 @@ final class DesiredNftRules {
         }
     }
 
-    /** A claim that lost to another owner. */
+    /**
+     * A claim by {@code owner} that is not applied, because {@code holder} has a winning claim with
+     * the same ID.
+     */
     record LostClaim(String owner, String id, String holder) {}
 
     private final Map<String, List<NftElementClaim>> claimsOf = new HashMap<>();
     private final Map<String, TreeMap<Claimant, NftElementClaim>> claimants = new HashMap<>();
 
-    /** The IDs of user-requested claims that compete with another claim. */
+    /** The IDs of contested claims on external IPs and load balancer IPs. */
     private final Set<String> contested = new HashSet<>();
 
     private final Map<ElementKey, NftElement> desired = new HashMap<>();
 
-    /** The previously written element for every key changed since the last transaction. */
+    /**
+     * The keys changed since the last transaction, each with the element that the kernel still has,
+     * or null.
+     */
     private final Map<ElementKey, @Nullable NftElement> touched = new LinkedHashMap<>();
 
     /** The number of claims that need each chain or set. */
@@ -108,7 +117,7 @@ final class DesiredNftRules {
         return claimant.precedence().compareTo(NftElementClaim.Precedence.BALANCED) >= 0;
     }
 
-    /** Returns the user-requested claims that lost to another owner. */
+    /** Returns the claims on external IPs and load balancer IPs that lost to another owner. */
     List<LostClaim> lostClaims() {
         return contested.stream()
                 .flatMap(id -> {
@@ -123,7 +132,8 @@ final class DesiredNftRules {
     }
 
     /**
-     * Returns the owner of the winning claim, or null if there is none or it only reserves the ID.
+     * Returns the owner of the winning claim with this ID, or null if there is no claim or it has
+     * no elements.
      */
     @Nullable String holder(String id) {
         var all = claimants.get(id);
@@ -159,7 +169,7 @@ final class DesiredNftRules {
         }
     }
 
-    /** Returns all changes since the last call and treats them as written. */
+    /** Returns the changes since the last call as a transaction, which the caller must apply. */
     NftTransaction drainChanges() {
         var removed = new ArrayList<NftElement>();
         var added = new ArrayList<NftElement>();

@@ -21,9 +21,8 @@ public final class DirectPrivilegedHostAccess implements PrivilegedHostAccess {
     }
 
     /**
-     * Searches additional directories.
-     *
-     * @param first the directories to search before the host's
+     * Looks up programs in the given directories first, then on the {@code PATH} and in the system
+     * directories.
      */
     public DirectPrivilegedHostAccess(List<Path> first) {
         var path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";

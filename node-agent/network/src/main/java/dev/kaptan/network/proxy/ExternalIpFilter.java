@@ -9,13 +9,13 @@ import java.util.function.Supplier;
  * Filters a Service's {@code spec.externalIPs}. Anyone who can write a Service can set them and
  * could intercept other traffic (CVE-2020-8554).
  *
- * @param hostAddresses supplies this host's addresses, which takes up to a millisecond
+ * @param hostAddresses supplies this host's addresses; called only when needed, because it is slow
  */
 record ExternalIpFilter(ProxySettings settings, Supplier<Set<String>> hostAddresses) {
 
     /**
-     * Drops addresses in the Service and Pod CIDRs and non-routable ones such as 127.0.0.1. The
-     * host's own address in the Pod CIDR is allowed, like any other node address.
+     * Returns the addresses that a Service may use. Excludes non-routable addresses, the Service
+     * CIDRs and the Pod CIDR, except for the host's own address in the Pod CIDR.
      */
     List<String> allowed(List<String> addresses) {
         var ofPods = new HashSet<String>();

@@ -31,14 +31,12 @@ final class HostListeningPorts {
 
     private record ListeningSocket(String address, int port) {}
 
-    /** Reads from the calling thread's network namespace. */
+    /** Creates a reader for the sockets in the calling thread's network namespace. */
     HostListeningPorts() {
         this(Path.of("/proc/thread-self/net"), InterfaceAddresses::all);
     }
 
-    /**
-     * @param addresses supplies this host's addresses
-     */
+    /** Creates a reader with a custom {@code /proc/net} directory and source of host addresses. */
     HostListeningPorts(Path sockets, Callable<Set<String>> addresses) {
         this.sockets = sockets;
         this.addresses = addresses;
@@ -57,7 +55,8 @@ final class HostListeningPorts {
             var own = addresses.call();
             var found = new HashSet<String>();
             for (var version : List.of("", "6")) {
-                // Read only the listening TCP sockets, which the kernel lists first.
+                // The kernel lists listening TCP sockets first, so stop reading at the first other
+                // socket.
                 add("tcp", read("tcp" + version, TCP_LISTENS, true), own, found);
                 add(
                         "udp",

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An HTTP proxy on this host that acts as the endpoint of a Service without endpoints.
+ * An HTTP proxy on this host (Ingress or Gateway) that receives the traffic of a Service with no
+ * endpoints.
  *
- * @param ports its ports on the Pod bridge address, by Service port
+ * @param ports the proxy's ports on the Pod bridge address, by Service port
  * @param addresses additional host addresses on which the Service is reachable
  */
 public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addresses) {
@@ -18,7 +19,10 @@ public record HostProxyEndpoint(Map<Integer, Integer> ports, List<String> addres
         addresses = List.copyOf(addresses);
     }
 
-    /** Returns claims that mark its ports as a proxy that enforces NetworkPolicies itself. */
+    /**
+     * Returns the claims that add the proxy's ports to the {@code http_proxies} nftables set. For
+     * those ports, the proxy enforces NetworkPolicies instead of the kernel.
+     */
     List<NftElementClaim> claims(String bridgeAddress) {
         return ports.values().stream()
                 .map(port ->

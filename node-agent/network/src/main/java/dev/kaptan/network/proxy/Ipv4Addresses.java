@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Validates and parses IPv4 addresses and CIDRs. Other input never reaches an nftables rule. */
+/**
+ * Validates and parses IPv4 addresses and CIDRs, so that no unchecked text reaches an nftables
+ * rule.
+ */
 public final class Ipv4Addresses {
 
     private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";

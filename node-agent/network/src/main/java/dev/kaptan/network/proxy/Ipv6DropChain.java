@@ -4,11 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Drops all IPv6 packets that arrive on a Pod bridge. The cluster is IPv4 only, but the kernel
- * gives each interface a link-local address, to which no NetworkPolicy applies. The rule is in a
- * table of the family {@code ip6} that has the same name as the main table.
+ * The nftables chain that drops all IPv6 packets from a Pod bridge. The cluster is IPv4 only, but
+ * Pods could bypass NetworkPolicies through the link-local address that the kernel gives each
+ * interface. The chain is in an {@code ip6} table with the same name as the proxy's IPv4 table.
  *
- * @param bridge name of the interface
+ * @param bridge the name of the bridge interface
  */
 record Ipv6DropChain(String bridge) implements NftObject {
 

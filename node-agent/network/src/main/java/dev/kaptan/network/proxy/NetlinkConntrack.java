@@ -26,10 +26,10 @@ public final class NetlinkConntrack implements Conntrack {
     private static final int SOCK_RAW = 3;
     private static final int NETLINK_NETFILTER = 12;
 
-    /** Subsystem 1 (conntrack), message 2 (delete). */
+    /** The netlink message type for deleting conntrack entries: subsystem 1, message 2. */
     private static final short DELETE = 0x102;
 
-    /** {@code NLM_F_REQUEST | NLM_F_ACK}. */
+    /** The netlink flags {@code NLM_F_REQUEST | NLM_F_ACK}. */
     private static final short REQUEST = 5;
 
     private static final short CTA_MARK = 8;
@@ -83,7 +83,10 @@ public final class NetlinkConntrack implements Conntrack {
                 .array();
     }
 
-    /** Returns the error number from the kernel's response, or -1 if the call itself fails. */
+    /**
+     * Sends a netlink message. Returns the errno from the kernel's response, or -1 if a system call
+     * fails.
+     */
     private static int exchange(int socket, MemorySegment message, Arena arena) throws Throwable {
         long sent =
                 (long)

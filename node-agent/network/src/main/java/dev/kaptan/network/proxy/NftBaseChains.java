@@ -12,11 +12,12 @@ record NftBaseChains(ProxySettings settings) {
     private static final String FROM_POD = "ip saddr @pods fib saddr . iif oif exists";
 
     /**
-     * The NAT chains for Services, host ports and masquerading. They duplicate the container
-     * engine's masquerade and host port rules, which it does not restore after a firewall reload.
-     * The engine's host port rules take precedence.
+     * The NAT chains for Services, host ports and masquerading. The container engine has its own
+     * host port and masquerade rules, but does not restore them after a firewall reload, so these
+     * serve as a fallback.
      *
-     * <p>Arguments: the condition under which packets from other interfaces may use Services.
+     * <p>Format argument: the match that a packet in the prerouting hook must satisfy to reach
+     * Services.
      */
     private static final String NAT =
             """
@@ -57,11 +58,11 @@ record NftBaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Lets the host reach node ports and host ports on 127.0.0.1 without {@code route_localnet}.
-     * The kernel does not route a loopback address to or from the bridge, so the bridge address
-     * replaces it during the two routing decisions (ADR 40).
+     * The chains that let the host reach node ports and host ports on 127.0.0.1 without {@code
+     * route_localnet}. The kernel does not route loopback addresses to or from the Pod bridge, so
+     * the chains substitute the bridge address while a packet is routed (ADR 40).
      *
-     * <p>Arguments: the bridge address and the rule of {@link NftTableProbe}.
+     * <p>Format arguments: the bridge address and the rule of {@link NftTableProbe}.
      */
     private static final String LOCALHOST =
             """
@@ -99,10 +100,10 @@ record NftBaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Drops external traffic to Pods and Services. It runs after DNAT, so it also covers host
-     * ports.
+     * The rules that drop external traffic to Pods and Services. They run after DNAT, so they also
+     * cover host ports.
      *
-     * <p>Arguments: {@link #FROM_POD} and the Service CIDRs.
+     * <p>Format arguments: {@link #FROM_POD} and the Service CIDRs.
      */
     private static final String DROP_EXTERNAL =
             """
@@ -113,8 +114,9 @@ record NftBaseChains(ProxySettings settings) {
             """;
 
     /**
-     * Marks UDP flows and rejects Service traffic that has no endpoint. The first rule undoes the
-     * {@link ServiceChain#ALIASES} rewrite if the kernel did no DNAT.
+     * The chains that mark UDP flows and reject traffic to Services without endpoints. The first
+     * rule restores the original destination of a packet that {@link ServiceChain#ALIASES} rewrote
+     * but no DNAT followed.
      */
     private static final String FILTER =
             """

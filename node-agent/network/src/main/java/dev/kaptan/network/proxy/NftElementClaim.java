@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A request for nftables elements that only one owner can hold at a time, such as an external
- * address and port that two Services specify.
+ * A request to add nftables elements that only one owner can hold at a time. For example, two
+ * Services may specify the same external IP and port.
  *
- * @param id equal for competing claims
- * @param precedence the highest precedence wins
- * @param since breaks ties in favor of the oldest; an API timestamp, or empty to rank as oldest
+ * @param id identifies what is claimed; claims with the same ID compete
+ * @param precedence decides between competing claims
+ * @param since an API timestamp that breaks ties in favor of the oldest claim; empty ranks as
+ *     oldest
  * @param structures the chains and sets that the elements need
  */
 public record NftElementClaim(
@@ -19,15 +20,17 @@ public record NftElementClaim(
         List<NftElement> elements,
         Set<NftObject> structures) {
 
-    /** The basis of a claim, highest precedence first. */
+    /** Decides which of several competing claims wins. Earlier constants win over later ones. */
     public enum Precedence {
-        /** The elements are identical for all owners. */
+        /** All owners request identical elements, so they do not conflict. */
         SHARED,
-        /** Allocated to this Service by the API server, or owned by the host. */
+        /**
+         * An address or port that the API server allocated to the Service, or that the host owns.
+         */
         GIVEN,
-        /** A load balancer address that its controller wrote. */
+        /** An address that a load balancer controller wrote to the Service's status. */
         BALANCED,
-        /** Chosen by a user who can write the Service. */
+        /** An address that a user set in the Service's {@code spec.externalIPs}. */
         CHOSEN
     }
 

@@ -2,7 +2,10 @@ package dev.kaptan.network.proxy;
 
 import java.util.Comparator;
 
-/** An nftables chain, set or group of them that exists only while elements need it. */
+/**
+ * An nftables chain, set or group of them. It exists only while an {@link NftElementClaim} needs
+ * it.
+ */
 public interface NftObject {
 
     /** Dependency order: referenced objects are created first and deleted last. */
@@ -22,6 +25,9 @@ public interface NftObject {
     /** Returns the nft commands that delete this object. */
     String remove(String table);
 
-    /** Returns a rank greater than that of every object that its rules reference. */
+    /**
+     * Returns the position in the creation order. It must exceed the rank of every object that this
+     * one refers to.
+     */
     int rank();
 }

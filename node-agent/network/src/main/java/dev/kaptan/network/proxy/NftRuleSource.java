@@ -31,8 +31,8 @@ public interface NftRuleSource {
     void start(Runnable onChange);
 
     /**
-     * Returns whether its rules are known. Until then the kernel keeps the previous process's
-     * rules.
+     * Returns whether this source has computed its rules. Until then, the rules from before the
+     * agent restarted stay in place.
      */
     boolean ready();
 

@@ -18,12 +18,14 @@ import java.util.stream.Stream;
  */
 final class NftScriptWriter {
 
-    /** Sets are filled in batches, because nft is slow on megabyte-long lines. */
+    /**
+     * The maximum number of set elements per nft command, because nft is slow on very long lines.
+     */
     private static final int BATCH_SIZE = 2_000;
 
     /**
-     * The size limit of the affinity map, which takes about 5 s of CPU and 100 MB to rewrite at
-     * startup. Clients beyond the limit get a random endpoint each time.
+     * The size limit of the session affinity map. Rewriting a full map at startup takes about 5 s
+     * of CPU and 100 MB. Clients beyond the limit get no affinity.
      */
     private static final int MAX_AFFINITY_ENTRIES = 65_536;
 

@@ -28,7 +28,8 @@ public final class NftTableProbe implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /**
-     * Limits consecutive loss reports, because the probe never finds the table of a remote engine.
+     * How often in a row a missing table is reported. The limit is needed because the probe never
+     * finds the table if the container engine is on another host.
      */
     private static final int MAX_REPORTS_IN_A_ROW = 3;
 
@@ -46,16 +47,19 @@ public final class NftTableProbe implements AutoCloseable {
     }
 
     /**
-     * Probes in the background until it is closed.
+     * Checks for the table in the background until this probe is closed.
      *
-     * @param expected whether the table has been written
-     * @param onLoss called when it is expected and missing
+     * @param expected returns whether the table has been written and should exist
+     * @param onLoss called when the table should exist but is missing
      */
     public void start(BooleanSupplier expected, Runnable onLoss) {
         BlockingIoThreads.builder().name("table-probe").start(() -> run(expected, onLoss));
     }
 
-    /** Returns the output chain rule that the probe detects. */
+    /**
+     * Returns the nftables rule that drops the probe's datagrams, which shows that the table
+     * exists.
+     */
     static String rule(String table) {
         return "ip daddr %s udp dport %d drop".formatted(address(table), PORT);
     }

@@ -31,7 +31,7 @@ final class NftTableSyncer {
         desiredRules.replace(service, claims);
     }
 
-    /** Returns the claims and their winners. */
+    /** Returns the desired rules, which also record who won each competing claim. */
     DesiredNftRules desiredRules() {
         return desiredRules;
     }

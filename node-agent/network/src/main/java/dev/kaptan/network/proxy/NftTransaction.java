@@ -23,11 +23,11 @@ record NftTransaction(
     }
 
     /**
-     * Returns the endpoints whose UDP conntrack entries must be deleted. Unlike a TCP connection, a
-     * UDP flow never ends and would stay on a stale endpoint. For a new Service the result includes
-     * {@link ConntrackMark#NO_ENDPOINT}.
+     * Returns the endpoint addresses whose UDP conntrack entries must be deleted, because an active
+     * UDP flow would keep using a removed endpoint. Includes {@link ConntrackMark#NO_ENDPOINT} if a
+     * UDP Service port was added.
      *
-     * @param elementsOf returns the elements of the claim with an ID
+     * @param elementsOf returns the elements of the claim with a given ID
      */
     Set<String> staleEndpoints(Function<String, List<NftElement>> elementsOf) {
         var kept = flows(added).collect(Collectors.toSet());
@@ -56,7 +56,10 @@ record NftTransaction(
         return element.set().endsWith("services") && element.key().contains("udp . ");
     }
 
-    /** A mapping from a Service address to an endpoint address, regardless of slot. */
+    /**
+     * A UDP Service address and one of its endpoint addresses, without the endpoint's index in the
+     * map.
+     */
     private record UdpMapping(String set, String frontend, String address) {
 
         static UdpMapping of(NftElement element) {

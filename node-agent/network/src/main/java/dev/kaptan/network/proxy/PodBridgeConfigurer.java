@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Configures the Pod bridge, which the container engine creates with the first Pod. It sends
- * Pod-to-Pod traffic through netfilter, enables hairpin traffic, and blocks Pods from reaching the
- * host through loopback addresses or IPv6.
+ * Configures the Pod bridge, which the container engine creates for the first Pod. The settings
+ * send Pod-to-Pod traffic through netfilter, enable hairpin traffic, and block Pods from reaching
+ * the host through loopback addresses or IPv6.
  */
 final class PodBridgeConfigurer {
 
@@ -151,9 +151,9 @@ final class PodBridgeConfigurer {
     }
 
     /**
-     * Sets a kernel flag and logs a failure once.
+     * Sets a kernel flag. A failure is logged only once per file.
      *
-     * @param accepted the values that need no change
+     * @param accepted the current values for which the write is skipped
      */
     private void set(Path file, boolean on, Set<String> accepted) throws InterruptedException {
         try {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A {@code hostPort} of a running Pod. The container engine forwards it, but does not restore its
- * rules after a firewall reload, so the table has the same mapping as a fallback.
+ * A {@code hostPort} of a running Pod. The container engine forwards the port, but does not restore
+ * its rules after a firewall reload, so the service proxy adds the same mapping as a fallback.
  *
  * @param protocol {@code tcp}, {@code udp} or {@code sctp}
  * @param hostAddress null or 0.0.0.0 for all host addresses

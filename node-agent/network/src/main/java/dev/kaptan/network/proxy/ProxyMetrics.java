@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
-/** Metrics with kube-proxy's names and buckets, which double from 1 ms. */
+/** The service proxy's metrics, with the same names and histogram buckets as kube-proxy's. */
 final class ProxyMetrics {
 
     private static final int BUCKETS = 15;

@@ -55,8 +55,8 @@ public record ProxySettings(
     }
 
     /**
-     * Returns whether a node port that the agent serves itself accepts connections on a local
-     * address.
+     * Returns whether a node port that the agent serves itself may accept a connection to this
+     * local address. If external traffic is disabled, only loopback and the Pod bridge are allowed.
      */
     boolean acceptsAt(InetAddress local) {
         return externalTraffic

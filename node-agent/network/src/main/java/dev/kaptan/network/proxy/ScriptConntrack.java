@@ -17,11 +17,15 @@ public final class ScriptConntrack implements Conntrack {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptConntrack.class);
 
-    /** The messages per script run, which keeps the command line far below the length limit. */
+    /**
+     * The maximum number of netlink messages per script run, which keeps the command line short
+     * enough.
+     */
     private static final int BATCH_SIZE = 1_000;
 
     /**
-     * Each script opens a netlink socket, sends the messages and checks the responses for errors.
+     * The Perl script that sends its hex-encoded arguments as netlink messages and exits with 1 on
+     * an error.
      */
     private static final String PERL =
             "socket($s, 16, 3, 12) or exit 1;"

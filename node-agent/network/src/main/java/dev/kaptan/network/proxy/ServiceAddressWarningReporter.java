@@ -18,7 +18,10 @@ final class ServiceAddressWarningReporter {
 
     private static final String REASON = "AddressRefused";
 
-    /** The limit per sync, because all Services share one Event queue. */
+    /**
+     * The maximum number of Events for one Service per sync, so that it cannot fill the shared
+     * Event queue.
+     */
     static final int MAX_EVENTS_PER_SERVICE = 20;
 
     private final WarningEventReporter warningEvents;
@@ -28,6 +31,8 @@ final class ServiceAddressWarningReporter {
     private final Map<String, Integer> eventCounts = new HashMap<>();
 
     /**
+     * Creates the reporter.
+     *
      * @param services looks up a Service by namespace and name
      */
     ServiceAddressWarningReporter(
@@ -37,9 +42,7 @@ final class ServiceAddressWarningReporter {
         this.services = services;
     }
 
-    /**
-     * @param addresses the external IPs that the Service may not use
-     */
+    /** Records the external IPs that a Service specifies but may not use. */
     void setRejectedAddresses(ObjectKey service, List<String> addresses) {
         if (addresses.isEmpty()) {
             rejectedAddresses.remove(service);
@@ -48,9 +51,7 @@ final class ServiceAddressWarningReporter {
         }
     }
 
-    /**
-     * @param warnings the messages for the {@link ServiceLimits} that the Service exceeds
-     */
+    /** Records the warnings about the {@link ServiceLimits} that a Service exceeds. */
     void setLimitWarnings(ObjectKey service, List<String> warnings) {
         if (warnings.isEmpty()) {
             oversized.remove(service);
@@ -60,6 +61,8 @@ final class ServiceAddressWarningReporter {
     }
 
     /**
+     * Emits the warning Events for all Services.
+     *
      * @param listening the sockets of host processes, from {@link HostListeningPorts#read}
      */
     void report(DesiredNftRules rules, Set<String> listening) {
@@ -98,7 +101,7 @@ final class ServiceAddressWarningReporter {
         warningEvents.endSync();
     }
 
-    /** Describes a key like {@code 192.0.2.1 . tcp . 80}. */
+    /** Formats an nftables key like {@code 192.0.2.1 . tcp . 80} as "tcp port 80 of 192.0.2.1". */
     private static String describe(String key) {
         var parts = key.split(" \\. ", -1);
         return parts.length == 3 ? "%s port %s of %s".formatted(parts[1], parts[2], parts[0]) : key;

@@ -17,20 +17,20 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
         implements NftChain {
 
     enum TrafficKind {
-        /** A cluster IP. Only Pods keep their source address. */
+        /** Traffic to a cluster IP. Clients other than Pods are masqueraded. */
         CLUSTER,
-        /** A cluster IP with {@code internalTrafficPolicy: Local}. */
+        /** Traffic to a cluster IP with {@code internalTrafficPolicy: Local}. */
         CLUSTER_LOCAL,
-        /** An external address. All clients are masqueraded. */
+        /** Traffic to an external address of the Service. All clients are masqueraded. */
         EXTERNAL,
         /**
-         * An external address with {@code externalTrafficPolicy: Local}, which restricts only
-         * external clients.
+         * Traffic to an external address with {@code externalTrafficPolicy: Local}. Clients outside
+         * the cluster are passed on to the {@link #OUTSIDE} chain.
          */
         PRESERVING,
         /**
-         * External clients under {@code externalTrafficPolicy: Local}. They get local endpoints and
-         * keep their source address.
+         * Traffic from outside the cluster with {@code externalTrafficPolicy: Local}. It goes to
+         * local endpoints and keeps its source address.
          */
         OUTSIDE
     }
@@ -52,7 +52,9 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
             return prefix + name;
         }
 
-        /** Returns the lookup key for a Service, for any protocol. */
+        /**
+         * Returns the nftables expression that looks up a packet's Service port, for any protocol.
+         */
         String key() {
             return address + "ip protocol . th dport";
         }
@@ -101,7 +103,10 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
         return kind == TrafficKind.OUTSIDE || kind == TrafficKind.CLUSTER_LOCAL;
     }
 
-    /** Returns the name of the map from slot to endpoint. Each protocol has its own map. */
+    /**
+     * Returns the name of the protocol's nftables map from Service port and endpoint index to
+     * endpoint.
+     */
     String endpoints(String protocol) {
         var where = isLocal() ? "_local_endpoints" : "_endpoints";
         return frontendType.set(protocol + where);
@@ -113,8 +118,8 @@ record ServiceChain(TrafficKind kind, FrontendType frontendType, int slots, int 
     }
 
     /**
-     * Returns whether the chain serves an additional Service address, which has no endpoint entries
-     * of its own.
+     * Returns whether this chain serves an external or load balancer IP, which reuses the endpoint
+     * entries of the cluster IP.
      */
     boolean isAlias() {
         return frontendType == FrontendType.ADDRESS

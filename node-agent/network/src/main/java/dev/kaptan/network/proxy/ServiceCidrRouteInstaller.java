@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds routes for the Service CIDRs, so that host processes can reach Services without a default
- * route. The kernel routes a packet before DNAT and rejects it if there is no route. The loopback
- * device is only a placeholder for the final interface.
+ * Adds routes for the Service CIDRs, so that host processes can reach Services on a host without a
+ * default route. The kernel needs some route before it applies DNAT. The routes point to the
+ * loopback device, and DNAT then selects the real interface.
  */
 final class ServiceCidrRouteInstaller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceCidrRouteInstaller.class);
 
-    /** The Ethernet MTU, because datagrams as large as the loopback MTU would not reach a Pod. */
+    /**
+     * The routes use the Ethernet MTU, because packets as large as the loopback MTU would not reach
+     * a Pod.
+     */
     private static final String MTU = "1500";
 
     private final PrivilegedHostAccess host;

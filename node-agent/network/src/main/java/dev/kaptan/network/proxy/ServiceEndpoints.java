@@ -18,10 +18,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The endpoints of a Service by port. Each slice is read once, however many ports there are. */
+/** The endpoints of a Service, grouped by port in a single pass over its EndpointSlices. */
 final class ServiceEndpoints {
 
-    /** The order in which endpoints are kept when a port has too many. */
+    /**
+     * The priority of an endpoint, highest first. It decides which are kept when a port exceeds the
+     * endpoint limit.
+     */
     private enum EndpointRank {
         LOCAL,
         NEAR,
@@ -45,12 +48,16 @@ final class ServiceEndpoints {
         }
     }
 
-    /** One port of an EndpointSlice. The endpoints have no port number yet. */
+    /**
+     * One port of an EndpointSlice with the slice's endpoints, whose port field is not filled in.
+     */
     private record SlicePort(int port, Map<EndpointRank, List<ProxyEndpoint>> endpoints) {}
 
     private final Map<PortName, List<SlicePort>> sources = new HashMap<>();
 
     /**
+     * Groups the endpoints of a Service's slices by port.
+     *
      * @param accepted tests which addresses the Service may use as endpoints
      */
     ServiceEndpoints(
@@ -105,9 +112,10 @@ final class ServiceEndpoints {
     }
 
     /**
-     * Returns at most {@code limit} endpoints of a port, sorted so that they keep their slots.
+     * Returns at most {@code limit} endpoints of a port. They are sorted, so that their nftables
+     * entries stay the same between syncs.
      *
-     * @param onExcess called if there are more
+     * @param onExcess called if the port has more endpoints than the limit
      */
     List<ProxyEndpoint> of(
             @Nullable String name, @Nullable String protocol, int limit, Runnable onExcess) {

@@ -37,7 +37,10 @@ final class ServiceFrontendPlanner {
                 port.internalLocal() ? TrafficKind.CLUSTER_LOCAL : TrafficKind.CLUSTER);
     }
 
-    /** Adds the endpoint entries that all external addresses of the port share. */
+    /**
+     * Adds the endpoint entries under the cluster IP that the Service's external and load balancer
+     * IPs reuse.
+     */
     private void shareEndpoints() {
         var anywhere = port.usable();
         if (anywhere.isEmpty()

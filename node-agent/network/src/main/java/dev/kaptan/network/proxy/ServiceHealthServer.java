@@ -32,14 +32,18 @@ final class ServiceHealthServer implements AutoCloseable {
     private final Predicate<InetAddress> open;
 
     /**
-     * @param open tests which local addresses accept requests
+     * Creates the server.
+     *
+     * @param open tests whether requests to a given local address are accepted
      */
     ServiceHealthServer(Predicate<InetAddress> open) {
         this.open = open;
     }
 
     /**
-     * @param port 0 if the Service has none
+     * Starts, updates or stops the health check server of a Service.
+     *
+     * @param port the {@code healthCheckNodePort}, or 0 if the Service has none
      * @param endpoints the number of ready local endpoints
      */
     void update(ObjectKey service, int port, int endpoints) {

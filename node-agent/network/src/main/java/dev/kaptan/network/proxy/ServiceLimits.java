@@ -1,21 +1,22 @@
 package dev.kaptan.network.proxy;
 
 /**
- * Limits what one Service can cost a node (ADR 41). Its ports share each limit equally.
+ * Size limits for one Service, which bound the load that it puts on a node (ADR 41). Each limit is
+ * divided equally among the Service's ports.
  *
  * @param ports the number of Service ports
  */
 record ServiceLimits(int ports) {
 
     /**
-     * The limit for ports times endpoints. Upstream's scalability limit is 5,000 endpoints per
-     * Service.
+     * The maximum number of endpoints, summed over all ports. Upstream's scalability limit is 5,000
+     * endpoints per Service.
      */
     static final int MAX_ENDPOINTS = 20_000;
 
     /**
-     * The limit for ports times external addresses. Each source range of an address counts as
-     * another address.
+     * The maximum number of external addresses, summed over all ports. Each source range of a load
+     * balancer IP counts as one more address.
      */
     static final int MAX_ADDRESSES = 20_000;
 

@@ -35,7 +35,7 @@ final class ServicePortReader {
 
     private static final int DNS = 53;
 
-    /** The API server's default session affinity timeout. */
+    /** The API server's default session affinity timeout (three hours). */
     private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
     private static final int MAX_AFFINITY_SECONDS = 86_400;
@@ -61,9 +61,7 @@ final class ServicePortReader {
         return desired.stream().filter(address -> !free.contains(address)).toList();
     }
 
-    /**
-     * @param server the host proxy that acts as the Service's endpoint, or null to remove it
-     */
+    /** Sets the HTTP proxy on this host that acts as the Service's endpoint. Null removes it. */
     void setHostProxy(ObjectKey service, @Nullable HostProxyEndpoint server) {
         if (server == null) {
             hostServers.remove(service);
@@ -73,7 +71,8 @@ final class ServicePortReader {
     }
 
     /**
-     * Returns an empty list for Services without a cluster IP (headless, ExternalName).
+     * Returns the routing information for each port, or an empty list for a headless or
+     * ExternalName Service.
      *
      * @param warnings receives a message for each of the {@link ServiceLimits} that the Service
      *     exceeds
@@ -134,8 +133,8 @@ final class ServicePortReader {
             List<String> external, List<String> balancers, List<String> sourceRanges) {}
 
     /**
-     * Returns the external addresses that fit the limits. Load balancer IPs come first, each with
-     * all its source ranges.
+     * Returns the external addresses that fit within the {@link ServiceLimits}. Load balancer IPs
+     * take priority over external IPs.
      */
     private ExternalFrontends externalFrontends(
             Service service,
@@ -190,8 +189,8 @@ final class ServicePortReader {
     }
 
     /**
-     * Skips IPs with {@code ipMode: Proxy}, whose traffic must pass through the load balancer
-     * (KEP-1860).
+     * Returns the load balancer IPs, except those with {@code ipMode: Proxy}, whose traffic must
+     * pass through the load balancer (KEP-1860).
      */
     private static List<String> balancer(Service service) {
         var status = service.getStatus();

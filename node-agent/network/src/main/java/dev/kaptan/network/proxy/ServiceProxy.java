@@ -44,15 +44,12 @@ public final class ServiceProxy implements AutoCloseable {
 
     private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** The retry interval while the informers of the additional rule source are still syncing. */
+    /** How often to check whether the {@link NftRuleSource} (NetworkPolicies) has become ready. */
     private static final Duration LATE_SYNC_POLL_INTERVAL = Duration.ofMillis(400);
 
     private static final Duration WRITE_WAIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /**
-     * The interval between syncs when nothing changes. {@link NftTableProbe} detects a removed
-     * table sooner.
-     */
+    /** The interval between syncs when nothing changes. */
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     /** The single work queue key, so that a burst of changes costs one transaction. */
@@ -120,9 +117,9 @@ public final class ServiceProxy implements AutoCloseable {
      *
      * @param host the host to program
      * @param flows that host's conntrack table
-     * @param extraRules the source of additional rules
+     * @param extraRules the source of additional rules, such as those for NetworkPolicies
      * @param zone supplies the zone label of the host's Node, or an empty string
-     * @param warningEvents reports the addresses that Services do not get
+     * @param warningEvents reports Service addresses that this host cannot serve
      */
     public static ServiceProxy on(
             PrivilegedHostAccess host,
@@ -163,7 +160,10 @@ public final class ServiceProxy implements AutoCloseable {
         host.runNft(NftScriptWriter.remove(table));
     }
 
-    /** Returns the address on which host servers listen for Pods; see {@link #serve}. */
+    /**
+     * Returns the host's address on the Pod bridge, where servers passed to {@link #serve} must
+     * listen.
+     */
     public String bridgeAddress() {
         return settings.bridgeAddress();
     }
@@ -196,9 +196,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /**
-     * Replaces the host ports of a Pod.
-     *
-     * @param ports empty if it has none or has terminated
+     * Replaces the host ports of a Pod. Pass an empty list if the Pod has none or has terminated.
      */
     public void hostPorts(String podUid, List<PodHostPort> ports) {
         changedHostPorts.put(
@@ -265,8 +263,8 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /**
-     * Configures the bridge now, so that a new Pod reaches Services from its first packet. The
-     * engine may have just created the bridge, and the next sync can be a minute away.
+     * Configures the Pod bridge now, so that a new Pod can reach Services immediately. The
+     * container engine may have just created the bridge, and the next sync can be a minute away.
      */
     public void prepareBridge() throws InterruptedException {
         try {
@@ -289,7 +287,7 @@ public final class ServiceProxy implements AutoCloseable {
         return syncs.await(round, WRITE_WAIT_TIMEOUT) && rulesWritten;
     }
 
-    /** Rewrites the whole table after it was removed externally. Returns immediately. */
+    /** Schedules a rewrite of the whole nftables table, after another program has removed it. */
     public void restore() {
         tableLost.set(true);
         controller.queue().add(SyncKey.RULES);

@@ -9,9 +9,9 @@ import java.util.List;
  * new one if the client is new, its entry has expired or the endpoint was removed. Each connection
  * renews the timeout. Services with the same endpoint count and timeout share the chain.
  *
- * <p>One map, {@value #CLIENTS}, maps a client and Service port to an endpoint. Rules can look up
- * only packet metadata, so within the chain the conntrack mark carries the Service port and the
- * packet priority carries the endpoint.
+ * <p>The map {@value #CLIENTS} stores the endpoint of each client and Service port. nftables rules
+ * have no variables, so the chain temporarily stores the Service port in the conntrack mark and the
+ * endpoint in the packet priority.
  *
  * @param frontendType how the Service is addressed
  * @param local whether to choose only local endpoints
@@ -21,7 +21,10 @@ import java.util.List;
 record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoints, int seconds)
         implements NftChain {
 
-    /** The map of affinity entries, which outlives the rules. */
+    /**
+     * The name of the nftables map that stores each client's endpoint. Its entries survive table
+     * rewrites.
+     */
     static final String CLIENTS = "clients";
 
     private static final String CLIENT = "ip saddr . ip protocol . ct mark";
@@ -38,12 +41,12 @@ record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoi
         return 0;
     }
 
-    /** Returns the name of the map from any Service address to the mark of its port. */
+    /** Returns the name of the map from a Service address and port to its {@link #portMark}. */
     static String ports(FrontendType frontendType) {
         return frontendType.set("sticky_ports");
     }
 
-    /** Returns the name of the map from a slot number to an endpoint ID. */
+    /** Returns the name of the map from a randomly chosen endpoint index to an endpoint ID. */
     static String choices(FrontendType frontendType, boolean local) {
         return frontendType.set(local ? "local_choices" : "choices");
     }
@@ -54,9 +57,9 @@ record SessionAffinityChain(FrontendType frontendType, boolean local, int endpoi
     }
 
     /**
-     * Returns the mark that identifies a Service port in affinity entries. It is unique within a
-     * range of 65,536 addresses. On a collision beyond that, calling one Service replaces the
-     * client's entry for the other.
+     * Returns the conntrack mark that identifies a Service port in affinity entries. Marks can
+     * collide only if the Service CIDR is larger than a /16. Colliding Services overwrite each
+     * other's entry for a client.
      */
     static String portMark(String clusterAddress, int port) {
         return "0x%08x"

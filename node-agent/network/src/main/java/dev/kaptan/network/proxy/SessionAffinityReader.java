@@ -19,9 +19,7 @@ final class SessionAffinityReader {
 
     private SessionAffinityReader() {}
 
-    /**
-     * @param listing the map as nft prints it, possibly truncated
-     */
+    /** Parses the affinity entries from nft's listing of the map, which may be truncated. */
     static List<NftElement> read(String listing) {
         return CLIENT.matcher(listing)
                 .results()
@@ -35,8 +33,7 @@ final class SessionAffinityReader {
     }
 
     /**
-     * Restores the zero half of a priority, which nft omits in its output but requires in its
-     * input.
+     * Converts a priority from nft's output to its input syntax, such as {@code :5} to {@code 0:5}.
      */
     private static String toParsablePriority(String priority) {
         return switch (priority) {

@@ -13,7 +13,9 @@ final class SyncBarrier {
         return ++requested;
     }
 
-    /** Starts a sync that covers all earlier requests. */
+    /**
+     * Starts a sync. Returns the newest ticket, which the caller passes to {@link #end} afterwards.
+     */
     synchronized long begin() {
         return requested;
     }

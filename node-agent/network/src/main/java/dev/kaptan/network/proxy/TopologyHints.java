@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Applies EndpointSlice topology hints for Services with a {@code trafficDistribution}. Hints apply
- * only if every ready endpoint has one of that kind and at least one is for this host (KEP-2433,
- * KEP-3015).
+ * Applies EndpointSlice topology hints for Services with a {@code trafficDistribution}. Node or
+ * zone hints apply only if every ready endpoint has them and at least one names this host's Node or
+ * zone (KEP-2433, KEP-3015).
  *
  * @param zone supplies this host's zone, or an empty string
  */

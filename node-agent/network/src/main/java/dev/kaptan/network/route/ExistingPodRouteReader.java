@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the routes left by a previous agent, whose Nodes may have been deleted before the restart.
+ * Finds the Pod routes from before the agent restarted, so that routes to deleted Nodes can be
+ * removed.
  */
 final class ExistingPodRouteReader {
 
@@ -25,9 +26,7 @@ final class ExistingPodRouteReader {
         return Files.exists(ROUTES) ? parse(Files.readAllLines(ROUTES), podNetwork) : Set.of();
     }
 
-    /**
-     * Parses the routes within the Pod network. Destinations and masks are hexadecimal (proc(5)).
-     */
+    /** Parses {@code /proc/net/route} and returns the destination CIDRs within the Pod network. */
     static Set<String> parse(List<String> table, String podNetwork) {
         return table.stream()
                 .skip(1)

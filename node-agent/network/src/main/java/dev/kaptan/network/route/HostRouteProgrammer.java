@@ -116,7 +116,7 @@ final class HostRouteProgrammer {
         return host.run(tunnel.linkUp());
     }
 
-    /** Deletes the device, if it exists, and with it all routes through it. */
+    /** Deletes the VXLAN device, if it exists. The kernel then removes all routes through it. */
     private boolean deleteTunnel() throws IOException, InterruptedException {
         tunnelPeers = Set.of();
         return NetworkInterface.getByName(device) == null || host.run(delete(device));
@@ -150,7 +150,7 @@ final class HostRouteProgrammer {
     }
 
     /**
-     * Removes any routes, rules and device from the host.
+     * Removes the cluster's inter-host routes, nftables rules and VXLAN device from the host.
      *
      * @throws IOException if {@code nft} is missing or fails
      */

@@ -14,8 +14,8 @@ record InterHostNftTable(String name, String podNetwork) {
     static final String MARK = "0x2000";
 
     /**
-     * Preserves Pod source addresses even if the container engine masquerades outgoing traffic,
-     * because only the first source NAT decision applies. Packets marked by the service proxy are
+     * The table template. It preserves Pod source addresses between hosts by making the source NAT
+     * decision before the container engine can masquerade. Packets marked by the service proxy are
      * still masqueraded.
      */
     private static final String TEXT =

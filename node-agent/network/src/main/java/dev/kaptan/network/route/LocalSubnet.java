@@ -17,7 +17,7 @@ import java.net.NetworkInterface;
  */
 record LocalSubnet(String range, int mtu) {
 
-    /** Returns null if no local interface has the address. */
+    /** Returns the subnet of a local address, or null if no interface has that address. */
     static @Nullable LocalSubnet of(String address) throws IOException {
         var device = NetworkInterface.getByInetAddress(InetAddress.getByName(address));
         if (device == null) {

@@ -15,20 +15,20 @@ public enum PodNetworkMode {
     ROUTES,
 
     /**
-     * Always a tunnel, which also works on networks that drop packets with unexpected addresses.
+     * Always uses a tunnel. This also works on networks that drop packets with Pod IP addresses.
      */
     VXLAN;
 
     /**
-     * The annotation on the {@code kube-system} namespace, which all hosts may read, that selects
-     * the mode. The default is {@link #AUTO}.
+     * The annotation that selects the mode; the default is {@link #AUTO}. It is set on the {@code
+     * kube-system} namespace, which every host may read.
      */
     public static final String ANNOTATION = "kaptan.dev/pod-network";
 
     /**
      * Parses {@code auto}, {@code routes} or {@code vxlan}.
      *
-     * @throws IllegalArgumentException listing the valid values
+     * @throws IllegalArgumentException for any other value
      */
     public static PodNetworkMode parse(String word) {
         return Arrays.stream(values())
@@ -44,7 +44,7 @@ public enum PodNetworkMode {
         return Arrays.stream(values()).map(PodNetworkMode::value).collect(joining(", "));
     }
 
-    /** Returns the name that users write. */
+    /** Returns the mode's lowercase name, as used in the annotation. */
     public String value() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -86,7 +86,7 @@ public final class PodRouteController implements AutoCloseable {
         controller.start();
     }
 
-    /** Rewrites the rules after they were removed externally. Returns immediately. */
+    /** Schedules a rewrite of the nftables rules, after another program has removed them. */
     public void restore() {
         controller.queue().add(SyncKey.ROUTES);
     }
@@ -100,7 +100,7 @@ public final class PodRouteController implements AutoCloseable {
         var local = RemotePodCidrs.localEntry(all, localNodes, podNetwork);
         var desired = remote.equals(RemotePodCidrs.NONE) ? PodRoutePlan.NONE : plan(remote, local);
         var failures = routeProgrammer.apply(desired);
-        // A host without a Pod CIDR has no Pods yet, so there is nothing to report.
+        // Report no failures while this host has no Pod CIDR, because it has no Pods yet.
         reportFailures(all, local == null ? Map.of() : failures);
         return desired.isEmpty()
                 ? ReconcileResult.done()
@@ -138,7 +138,7 @@ public final class PodRouteController implements AutoCloseable {
         }
     }
 
-    /** Reports each failure once for as long as it persists. */
+    /** Reports each unreachable host once, and again only if the reason changes. */
     private void reportFailures(Collection<Node> all, Map<String, String> failures) {
         failures.forEach((host, reason) -> {
             if (!reason.equals(reported.get(host))) {
@@ -154,7 +154,7 @@ public final class PodRouteController implements AutoCloseable {
     }
 
     /**
-     * Removes any routes, rules and device from the host.
+     * Removes the cluster's inter-host routes, nftables rules and VXLAN device from the host.
      *
      * @throws IOException if {@code nft} is missing or fails
      */

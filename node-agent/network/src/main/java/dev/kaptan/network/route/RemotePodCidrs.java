@@ -26,8 +26,8 @@ record RemotePodCidrs(Map<String, String> addresses) {
     }
 
     /**
-     * Selects the Nodes that have an InternalIP and a Pod CIDR within the cluster's. Other values
-     * in a Node never become routes.
+     * Collects the Pod CIDRs of other hosts' Nodes. Ignores Nodes without a valid InternalIP or
+     * whose Pod CIDR is outside the cluster's.
      *
      * @param localNodes the names of this host's Nodes
      * @param podNetwork the cluster's Pod CIDR
@@ -36,7 +36,10 @@ record RemotePodCidrs(Map<String, String> addresses) {
         return new RemotePodCidrs(addresses(nodes, name -> !localNodes.contains(name), podNetwork));
     }
 
-    /** Returns this host's first Pod CIDR and its address, or null if its Nodes have none yet. */
+    /**
+     * Returns this host's first Pod CIDR with the host's address, or null if its Nodes have none
+     * yet.
+     */
     static Map.@Nullable Entry<String, String> localEntry(
             Collection<Node> nodes, Set<String> localNodes, String podNetwork) {
         return addresses(nodes, localNodes::contains, podNetwork).firstEntry();

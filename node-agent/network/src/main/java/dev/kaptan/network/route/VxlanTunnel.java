@@ -10,13 +10,13 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * This host's VXLAN device (RFC 7348). Everything that peers need is derived from the host's
- * address, so hosts exchange no information.
+ * This host's VXLAN device (RFC 7348). Its MAC address is derived from the host's IP address, so
+ * hosts need not exchange any tunnel settings.
  *
  * @param device the device name
  * @param vni the VXLAN network identifier, the same on all hosts of a cluster
  * @param hostAddress this host's address, which peers send to
- * @param source the source address that remote Pods see for this host's processes; no Pod has it
+ * @param source the source address that remote Pods see for this host's processes; never a Pod's IP
  * @param mtu the tunnel's MTU in bytes
  */
 record VxlanTunnel(String device, int vni, String hostAddress, String source, int mtu) {
@@ -31,6 +31,8 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     private static final int MAX_NAME_LENGTH = 15;
 
     /**
+     * Derives this host's tunnel settings.
+     *
      * @param podNetwork the cluster's Pod CIDR
      * @param range this host's Pod CIDR
      * @param lowerMtu the MTU of the underlay network
@@ -46,13 +48,16 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
                 device(serviceTable),
                 Ipv4Addresses.number(Ipv4Addresses.first(podNetwork)) >>> 8,
                 hostAddress,
-                // Use the range's last address as the source, unless it is the Pod network's
-                // broadcast address.
+                // The source address is the last one in this host's Pod CIDR, or the first one if
+                // the last is the Pod network's broadcast address.
                 last.equals(Ipv4Addresses.last(podNetwork)) ? Ipv4Addresses.first(range) : last,
                 lowerMtu - OVERHEAD);
     }
 
-    /** Derives the device name from the Service table, so that each cluster has its own device. */
+    /**
+     * Derives the device name from the cluster's nftables table name, so that each cluster has its
+     * own device.
+     */
     static String device(String serviceTable) {
         return serviceTable.length() <= MAX_NAME_LENGTH
                 ? serviceTable
@@ -60,7 +65,7 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     }
 
     /**
-     * Returns the MAC address of a host's device: locally administered and containing the host's IP
+     * Returns the MAC address of a host's VXLAN device: a fixed prefix followed by the host's IP
      * address.
      */
     static String hardwareAddress(String hostAddress) {
@@ -90,8 +95,8 @@ record VxlanTunnel(String device, int vni, String hostAddress, String source, in
     }
 
     /**
-     * Returns the command that creates the device, without learning because {@link #entries}
-     * configures the peers.
+     * Returns the command that creates the device. MAC learning is off, because {@link #entries}
+     * configures each peer.
      */
     List<String> create() {
         return command(

@@ -5,8 +5,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Passes bytes from one thread to another; the writer blocks while the pipe is full. Bytes written
- * after the reader has closed are dropped, so that an unread stream does not block others.
+ * Passes bytes from one thread to another. The writer blocks while the pipe is full. Once the
+ * reader closes the pipe, written bytes are dropped, so that the writer can keep serving its other
+ * streams.
  */
 public final class BoundedPipe {
 

@@ -12,8 +12,8 @@ public final class HostDeviceValidator {
     private HostDeviceValidator() {}
 
     /**
-     * Returns the path unless it is a directory. Engines would grant access to every device in a
-     * directory, including those that another container created in its volume.
+     * Returns the device path, or throws if it is a directory. Engines would expose every device
+     * file in a directory, including any that another container created there.
      *
      * @throws ContainerRuntimeException of {@link Kind#CREATE} for a directory
      */

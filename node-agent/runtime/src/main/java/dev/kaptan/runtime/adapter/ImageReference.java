@@ -5,12 +5,13 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import java.util.regex.Pattern;
 
 /**
- * The grammar of image references (distribution's {@code reference} package): {@code
- * [host[:port]/]path[:tag][@digest]}, or an id.
+ * Validates and normalizes image references: {@code [host[:port]/]path[:tag][@digest]} or an image
+ * ID. Follows the grammar of Go's {@code distribution/reference} package.
  */
 public final class ImageReference {
 
-    // Uses the possessive *+, because * consumes stack for each repetition.
+    // Matches a registry host and port. It uses the possessive *+, because a plain * can overflow
+    // the stack on long input.
     private static final String HOST =
             "(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*+"
                 + "|\\[[0-9a-fA-F:]+])(?::[0-9]+)?";
@@ -45,7 +46,8 @@ public final class ImageReference {
     }
 
     /**
-     * Returns the familiar form, without the default registry and the {@code library} namespace.
+     * Returns the short form of a reference, without the {@code docker.io/} and {@code library/}
+     * prefixes.
      */
     public static String familiar(String reference) {
         String name = withoutPrefix(reference, "docker.io/");

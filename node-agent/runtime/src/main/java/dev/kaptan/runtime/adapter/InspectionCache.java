@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Caches the inspection results of sandboxes and containers. Each is inspected once per state,
- * because nothing changes while a container is running or after it has exited.
+ * Caches the details that the container engine reports for sandboxes and containers. An entry is
+ * fetched again only when its listed state changes, for example from running to exited.
  */
 public final class InspectionCache<T> {
 
     /**
-     * An entry of the engine's list.
+     * The ID and state of a sandbox or container, as listed by the engine.
      *
-     * @param stable whether the details stay the same as long as the state does
+     * @param stable whether its details can be cached until the state changes
      */
     public record ListedState(String id, String state, boolean stable) {}
 
@@ -30,13 +30,18 @@ public final class InspectionCache<T> {
     private final Set<String> invalidated = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param inspection inspects one by ID; returns null if it no longer exists
+     * Creates the cache.
+     *
+     * @param inspection fetches the details for an ID, or returns null if the object no longer
+     *     exists
      */
     public InspectionCache(Function<String, @Nullable T> inspection) {
         this.inspection = inspection;
     }
 
-    /** Returns the values of the listed entries, omitting those that have since disappeared. */
+    /**
+     * Returns the details of the listed sandboxes or containers, omitting any that no longer exist.
+     */
     public List<T> read(List<ListedState> listed) {
         Set<String> ids = listed.stream().map(ListedState::id).collect(Collectors.toSet());
         cacheEntry.keySet().retainAll(ids);
@@ -45,8 +50,8 @@ public final class InspectionCache<T> {
     }
 
     /**
-     * Forces an inspection on the next read. Engines send an event before their list shows the
-     * change (moby's handleContainerExit).
+     * Makes the next read fetch this entry again. Docker sends an exit event before its container
+     * list shows the new state (see moby's handleContainerExit).
      */
     public void invalidate(String id) {
         invalidated.add(id);

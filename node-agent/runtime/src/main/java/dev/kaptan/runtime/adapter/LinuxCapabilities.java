@@ -10,7 +10,10 @@ import java.util.Locale;
 public final class LinuxCapabilities {
     private LinuxCapabilities() {}
 
-    /** Rejects unknown names, which engines would silently ignore. */
+    /**
+     * Returns the capability with this name. Throws for an unknown name, which engines would
+     * silently ignore.
+     */
     public static Capability named(String name) {
         String plain = name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "");
         try {

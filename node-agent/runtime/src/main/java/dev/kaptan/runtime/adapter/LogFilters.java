@@ -10,12 +10,15 @@ public final class LogFilters {
 
     private LogFilters() {}
 
-    /** Stops the copy because the limit is reached or the reader has disconnected. */
+    /** Thrown to stop copying a log when the limit is reached or the reader has disconnected. */
     public static final class StopCopyException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Stops the copy with {@link StopCopyException} at a byte limit or when the reader fails. */
+    /**
+     * A log sink that throws {@link StopCopyException} when a byte limit is reached or its delegate
+     * fails.
+     */
     public static final class LimitingLogSink implements LogSink {
         private final LogSink sink;
         private final long limit;

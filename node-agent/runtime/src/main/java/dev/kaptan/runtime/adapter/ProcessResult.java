@@ -37,9 +37,7 @@ public record ProcessResult(int exitCode, List<String> lines) {
         return of(environment, new byte[0], onLine, command);
     }
 
-    /**
-     * @param input the program's standard input
-     */
+    /** Runs a command with the given bytes as its standard input. */
     public static ProcessResult of(
             Map<String, String> environment,
             byte[] input,
@@ -70,7 +68,10 @@ public record ProcessResult(int exitCode, List<String> lines) {
         }
     }
 
-    /** Runs on its own thread, because reads from a pipe cannot be interrupted. */
+    /**
+     * Reads the program's output lines. Must run on its own thread, because pipe reads cannot be
+     * interrupted.
+     */
     private static List<String> read(Process process, Consumer<String> onLine) throws IOException {
         try (var reader = process.inputReader(StandardCharsets.UTF_8)) {
             var lines = new ArrayList<String>();

@@ -21,7 +21,7 @@ public final class RecursiveReadOnlyCheck {
      * Rejects a container with recursive read-only mounts if its sandbox's runtime does not support
      * them.
      *
-     * @param handlers called only if there is such a mount
+     * @param handlers supplies the engine's runtime handlers; called only if there is such a mount
      */
     public static void check(
             ContainerSpec spec, RuntimeLabels sandbox, Supplier<List<RuntimeHandler>> handlers) {

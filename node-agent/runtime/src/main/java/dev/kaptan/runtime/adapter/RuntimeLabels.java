@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The labels that identify a node's sandboxes and containers, with the kubelet's names where they
- * exist.
+ * The labels that identify a node's sandboxes and containers. Uses the kubelet's label keys where
+ * possible.
  */
 public final class RuntimeLabels {
 
@@ -24,7 +24,7 @@ public final class RuntimeLabels {
      */
     public static final String TYPE = "io.kubernetes.docker.type";
 
-    /** A sandbox's address, if the adapter assigns it. */
+    /** The label that stores a sandbox's IP address if Kaptan, not the engine, assigned it. */
     public static final String ADDRESS = "dev.kaptan.address";
 
     private static final String POD_NAMESPACE = "io.kubernetes.pod.namespace";
@@ -136,7 +136,7 @@ public final class RuntimeLabels {
         return labels.get(RUNTIME);
     }
 
-    /** Returns the labels without those that adapters add. */
+    /** Returns the labels from the spec, without the reserved ones that this class adds. */
     public Map<String, String> userLabels() {
         var others = new HashMap<>(labels);
         others.keySet().removeAll(RESERVED_KEYS);

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An immutable record of the allocated addresses in a range. Allocation continues after the last
- * address given out, so that an address is not reused while peers still cache it.
+ * An immutable record of the allocated Pod IP addresses in a range. Allocation is round-robin, so
+ * that a released address is not reused while other hosts may still cache it.
  *
- * @param leases the allocated addresses, each with the sequence number at which the engine
- *     confirmed it; {@link #PENDING} until then
+ * @param leases maps each allocated address to {@link #PENDING}, or to the value of {@code
+ *     sequence} when the container engine confirmed it
  */
 public record AddressPool(
         Ipv4Cidr range, Map<Ipv4Address, Long> leases, int cursor, long sequence) {
@@ -54,7 +54,10 @@ public record AddressPool(
         return new AddressPool(range, taken, after > capacity() + 1 ? FIRST : after, sequence);
     }
 
-    /** Marks the address as belonging to a container that the engine now knows. */
+    /**
+     * Returns a copy in which the address is confirmed: the engine has created the container that
+     * uses it.
+     */
     public AddressPool confirmed(Ipv4Address address) {
         var taken = new HashMap<>(leases);
         taken.put(address, sequence + 1);
@@ -68,8 +71,10 @@ public record AddressPool(
     }
 
     /**
-     * Reconciles the pool with the engine's list. An unlisted address is free, unless it is pending
-     * or was confirmed after the list was requested at {@code asOf}.
+     * Returns a copy that matches the addresses that the engine lists as in use. An unlisted
+     * address is freed, unless it is pending or was confirmed after the list was requested.
+     *
+     * @param asOf the pool's {@code sequence} when the list was requested
      */
     public AddressPool refreshed(Set<Ipv4Address> listed, long asOf) {
         var taken = new HashMap<>(leases);

@@ -7,7 +7,7 @@ import java.util.Map;
 /** The assembler for AArch64 (Arm Architecture Reference Manual, C6.2). */
 final class Aarch64Assembler extends Assembler {
 
-    /** Scratch registers for addresses and bytes; the system call number goes in x8. */
+    /** The scratch register for addresses (x9). */
     private static final int ADDRESS = 9;
 
     private static final int BYTE = 10;
@@ -16,7 +16,7 @@ final class Aarch64Assembler extends Assembler {
         super(base, known);
     }
 
-    /** Variables are held in x19 to x21. */
+    /** Returns the number of the register (x19 to x21) that holds a variable. */
     private static int register(SavedRegister savedRegister) {
         return 19 + savedRegister.ordinal();
     }

@@ -18,15 +18,18 @@ abstract class Assembler {
     private final int base;
 
     /**
+     * Creates an assembler for one pass.
+     *
      * @param base the address of the first instruction
-     * @param known the label addresses; missing labels resolve to the base
+     * @param known the label addresses from the previous pass; missing labels resolve to {@code
+     *     base}
      */
     Assembler(int base, Map<String, Integer> known) {
         this.base = base;
         this.known = known;
     }
 
-    /** Makes a system call; the next instruction can save or test the result. */
+    /** Emits a system call. The next instruction can save or test its result. */
     abstract Assembler call(SystemCall call, SystemCallArgument... arguments);
 
     abstract Assembler saveResult(SavedRegister in);
@@ -39,24 +42,30 @@ abstract class Assembler {
 
     abstract Assembler jumpIfByte(String at, int value, String label);
 
-    /** Writes one byte at a label plus a variable. */
+    /** Emits code that writes one byte at a label's address plus the offset held in a register. */
     abstract Assembler storeByte(String at, SavedRegister offset, int value);
 
-    /** Writes a variable as 8 bytes at a label. */
+    /** Emits code that writes a register's 8 bytes at a label's address. */
     abstract Assembler store(String at, SavedRegister savedRegister);
 
     abstract Assembler increment(SavedRegister savedRegister);
 
-    /** Subtracts the second variable from the first. */
+    /** Emits code that subtracts the second register from the first. */
     abstract Assembler subtract(SavedRegister from, SavedRegister amount);
 
-    /** Reads a little-endian 16-bit number. */
+    /** Emits code that loads the little-endian 16-bit number at a label into a register. */
     abstract Assembler loadShort(SavedRegister into, String at);
 
-    /** Loads a variable as the result that the next instruction tests. */
+    /**
+     * Emits code that copies a register to the system call result register, which conditional jumps
+     * test.
+     */
     abstract Assembler loadAsResult(SavedRegister savedRegister);
 
-    /** Counts the bytes from a label to the first occurrence of a value, which must exist. */
+    /**
+     * Emits code that counts the bytes from a label to the first byte with this value, which must
+     * exist.
+     */
     abstract Assembler countUntil(String at, int value, SavedRegister count);
 
     final Assembler label(String name) {

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * An image that Kaptan generates instead of pulling it from a registry. A changed program needs a
- * new tag.
+ * An image that Kaptan generates instead of pulling it from a registry. Change the image's tag
+ * whenever one of its programs changes.
  */
 public enum BuiltInImage {
-    /** Holds the namespaces of a sandbox, and can connect to ports in them. */
+    /** The sandbox (pause) image. It also contains the relay program for port forwarding. */
     PAUSE(
             "kaptan.dev/pause:3",
             new Program("pause", PauseProgram::write, 0),
@@ -43,7 +43,7 @@ public enum BuiltInImage {
 
     private final String reference;
 
-    /** The first program is the entrypoint. */
+    /** The executables in the image. The first is the entrypoint. */
     private final List<Program> programs;
 
     BuiltInImage(String reference, Program... programs) {

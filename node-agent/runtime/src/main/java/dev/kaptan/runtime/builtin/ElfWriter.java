@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /** Builds static ELF executables (System V ABI, chapters 4 and 5). */
 final class ElfWriter {
 
-    /** The load address of the file; the headers are part of the segment. */
+    /** The virtual address at which the whole file, including its ELF headers, is loaded. */
     private static final int BASE = 0x400000;
 
     private static final int HEADERS = 64 + 56;
@@ -18,9 +18,11 @@ final class ElfWriter {
     private ElfWriter() {}
 
     /**
+     * Builds an executable.
+     *
      * @param architecture the Go architecture name
      * @param program emits the code, starting with the entry point, and its data
-     * @param reserved zero bytes that follow the program in memory
+     * @param reserved the number of zeroed bytes that follow the program in memory
      */
     static byte[] of(String architecture, Consumer<Assembler> program, int reserved) {
         return switch (architecture) {

@@ -9,9 +9,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 /**
- * A web server on port 80 whose only page greets with the hostname, which in a container is the
- * Pod's name. Each connection gets its own process, which exits after at most ten seconds. The
- * first line of each request is logged to standard output.
+ * Generates a web server on port 80 with one page, which shows the hostname (the Pod's name). Each
+ * connection gets its own process, which exits after at most ten seconds. The first line of each
+ * request is logged to standard output.
  */
 final class HelloProgram {
 

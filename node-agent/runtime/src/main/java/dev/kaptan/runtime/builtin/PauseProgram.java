@@ -5,9 +5,9 @@ import static dev.kaptan.runtime.builtin.SystemCallArgument.address;
 import static dev.kaptan.runtime.builtin.SystemCallArgument.value;
 
 /**
- * The init process of every sandbox. It lets the kernel reap its children, blocks SIGINT and
- * SIGTERM, which as PID 1 it would otherwise never receive, and exits with 0 when one of them
- * arrives.
+ * Generates the init process of every sandbox. The process ignores SIGCHLD, so that the kernel
+ * reaps its children. It exits with 0 on SIGINT or SIGTERM. It blocks and waits for those signals,
+ * because PID 1 does not receive signals that have no handler.
  */
 final class PauseProgram {
 

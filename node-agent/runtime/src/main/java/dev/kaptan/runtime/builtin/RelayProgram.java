@@ -7,15 +7,17 @@ import static dev.kaptan.runtime.builtin.SystemCallArgument.variable;
 import dev.kaptan.runtime.builtin.SystemCallArgument.SavedRegister;
 
 /**
- * Relays its standard streams to a TCP port on the loopback address. The input starts with the
- * port, twice, in network byte order. Frames follow: a little-endian 16-bit length, then that many
- * bytes for the server; an empty frame is a half-close. End of input means that the client has
- * disconnected, and closes the connection. The output is the server's data and ends with the
- * connection. Exits with 1 if nothing is listening.
+ * Generates a program that relays its standard streams to a TCP port on the loopback address.
+ *
+ * <p>Its input starts with the port number in network byte order, sent twice (for IPv4 and IPv6).
+ * Frames follow: a little-endian 16-bit length, then that many bytes for the server. An empty frame
+ * half-closes the connection, and the end of the input closes it.
+ *
+ * <p>Its output is the server's data. It exits with 1 if nothing is listening.
  */
 final class RelayProgram {
 
-    /** Space for the largest frame. */
+    /** The size of the program's buffer, which fits the largest frame. */
     static final int RESERVED = 1 << 16;
 
     private static final int IPV4 = 2;
@@ -24,7 +26,10 @@ final class RelayProgram {
 
     private static final SavedRegister CONNECTION = SavedRegister.A;
 
-    /** Holds the child's PID in the parent, and the remaining bytes of a frame in the child. */
+    /**
+     * The register that holds the child's PID in the parent process. The child reuses it to count a
+     * frame's remaining bytes.
+     */
     private static final SavedRegister CHILD = SavedRegister.B;
 
     private static final SavedRegister REMAINING = SavedRegister.B;
@@ -39,7 +44,7 @@ final class RelayProgram {
         data(program);
     }
 
-    /** Tries IPv4 first, then IPv6, as upstream's runtimes do. */
+    /** Emits code that reads the port and connects to it, first over IPv4 and then over IPv6. */
     private static void connect(Assembler program) {
         for (var part : new String[] {"port 4", "port 4 low", "port 6", "port 6 low"}) {
             readByte(program, part, "refused");
@@ -96,8 +101,8 @@ final class RelayProgram {
     }
 
     /**
-     * Emits the child's loop that copies input frames to the server. The child closes its outputs,
-     * so that they end when the parent exits.
+     * Emits the child process's loop, which copies input frames to the server. The child closes its
+     * stdout and stderr, so that the client sees end-of-file when the parent exits.
      */
     private static void copyRequests(Assembler program) {
         program.label("requests")

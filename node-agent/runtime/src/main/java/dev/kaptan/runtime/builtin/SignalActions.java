@@ -23,7 +23,10 @@ final class SignalActions {
         return program.data(SIG_IGN, 0L, 0L, 0L);
     }
 
-    /** Emits an action whose handler never returns; x86-64 still requires a restorer. */
+    /**
+     * Emits a {@code struct sigaction} whose handler is at the label. The handler never returns,
+     * but x86-64 still requires {@code sa_restorer} to be set.
+     */
     static Assembler handledAt(Assembler program, String label) {
         return program.pointer(label).data(SA_RESTORER).pointer(label).data(0L);
     }

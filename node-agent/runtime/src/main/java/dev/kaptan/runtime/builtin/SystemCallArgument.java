@@ -9,7 +9,7 @@ sealed interface SystemCallArgument {
     /** The address of a label. */
     record LabelAddress(String label) implements SystemCallArgument {}
 
-    /** The value saved in a variable. */
+    /** The value held in a {@link SavedRegister}. */
     record VariableValue(SavedRegister savedRegister) implements SystemCallArgument {}
 
     /** The registers that system calls preserve, used as variables. */

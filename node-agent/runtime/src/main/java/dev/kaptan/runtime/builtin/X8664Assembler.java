@@ -149,7 +149,7 @@ final class X8664Assembler extends Assembler {
         return this;
     }
 
-    /** Emits a displacement relative to the end of the instruction, which it completes. */
+    /** Emits the 32-bit offset to a label that ends a jump instruction. */
     private Assembler relative(String label) {
         littleEndian(address(label) - (here() + 4L), 4);
         return this;

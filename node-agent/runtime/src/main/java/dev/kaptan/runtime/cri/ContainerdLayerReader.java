@@ -29,9 +29,7 @@ import java.util.Iterator;
 final class ContainerdLayerReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /**
-     * The manifest size limit, which bounds memory use: parsing takes up to thirty times as much.
-     */
+    /** The size limit for a manifest. Parsing it can take thirty times its size in memory. */
     private static final int MAX_MANIFEST_BYTES = 1 << 20;
 
     /** The nesting limit for image indexes that contain other indexes. */
@@ -44,7 +42,9 @@ final class ContainerdLayerReader {
     }
 
     /**
-     * @param work unused, because containerd serves layers in any order
+     * Passes each layer of an image to the reader, lowest first.
+     *
+     * @param work unused, because containerd can serve the layers in any order
      */
     void read(String imageId, Path work, LayerReader reader) throws IOException {
         String target = criClient.containerdImage(imageId);
@@ -70,8 +70,8 @@ final class ContainerdLayerReader {
     }
 
     /**
-     * Returns the manifest of the image with that configuration; an index has one for each
-     * platform.
+     * Finds the manifest whose config digest is the image ID, searching through multi-platform
+     * indexes. Returns null if there is none.
      */
     private @Nullable JsonNode manifest(String digest, String imageId, int depth)
             throws IOException {

@@ -42,7 +42,10 @@ final class CriAttachClient {
         return streams.connect(url, options, status -> awaitExit(containerId));
     }
 
-    /** Polls the container, because the streams do not report its exit and may end before it. */
+    /**
+     * Polls until the container exits and returns its exit code. The attach streams do not report
+     * the exit and may close earlier.
+     */
     private int awaitExit(String containerId) throws InterruptedException {
         for (Duration pause = INITIAL_POLL_DELAY;
                 ;

@@ -49,11 +49,13 @@ import java.util.stream.Stream;
 final class CriClient implements AutoCloseable {
 
     /**
-     * Exec output is the largest response: two streams of 16 MB, the same limit as the kubelet's.
+     * The gRPC response size limit. It fits ExecSync output of 16 MB each for stdout and stderr.
      */
     private static final int MAX_RESPONSE_BYTES = 33 << 20;
 
-    /** The events that change list results, in the namespace of containerd's CRI plugin. */
+    /**
+     * Filters for the containerd events that signal a state change of a CRI sandbox or container.
+     */
     private static final List<String> EVENT_FILTERS =
             Stream.of(
                             "/containers/create",
@@ -87,6 +89,8 @@ final class CriClient implements AutoCloseable {
     }
 
     /**
+     * Calls the CRI runtime service.
+     *
      * @param kind the failure kind to throw, unless the object is not found or the engine is
      *     unavailable
      */
@@ -94,9 +98,7 @@ final class CriClient implements AutoCloseable {
         return runtime(kind, Duration.ZERO, call);
     }
 
-    /**
-     * @param extraTimeout time added to the default call timeout
-     */
+    /** Calls the CRI runtime service, adding {@code extraTimeout} to the default call timeout. */
     <T> T runtime(Kind kind, Duration extraTimeout, Function<RuntimeServiceBlockingStub, T> call) {
         return translated(
                 kind,
@@ -117,7 +119,7 @@ final class CriClient implements AutoCloseable {
                                                 nanos(extraTimeout), TimeUnit.NANOSECONDS)));
     }
 
-    /** Fails while the engine is unreachable. */
+    /** Calls the CRI Version method. Throws if the engine is unreachable. */
     VersionResponse ping() {
         var request = VersionRequest.newBuilder().setVersion("v1").build();
         return runtime(Kind.OTHER, cri -> cri.version(request));
@@ -130,8 +132,8 @@ final class CriClient implements AutoCloseable {
     }
 
     /**
-     * Returns containerd's target digest for a CRI image, or null if there is no image with that
-     * name.
+     * Returns the digest of an image's manifest or index in containerd, or null if there is no
+     * image with that name.
      */
     @Nullable String containerdImage(String name) {
         var request = GetImageRequest.newBuilder().setName(name).build();

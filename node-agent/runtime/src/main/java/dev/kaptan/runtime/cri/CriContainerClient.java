@@ -85,7 +85,7 @@ final class CriContainerClient {
                 : read(found);
     }
 
-    /** Fails with {@link Kind#NOT_FOUND} if there is no container with that ID. */
+    /** Returns a container's status. Fails with {@link Kind#NOT_FOUND} if it does not exist. */
     ContainerStatus status(String id) {
         var request = ContainerStatusRequest.newBuilder().setContainerId(id).build();
         return criClient.runtime(Kind.OTHER, cri -> cri.containerStatus(request)).getStatus();
@@ -144,7 +144,7 @@ final class CriContainerClient {
         try {
             return send(request);
         } catch (ContainerRuntimeException e) {
-            // The sandbox existed a moment ago, so the image is missing.
+            // The caller has just read the sandbox, so NOT_FOUND must refer to the image.
             if (e.kind() == Kind.NOT_FOUND) {
                 throw ContainerRuntimeException.of(
                         Kind.IMAGE_NOT_FOUND, String.valueOf(e.getMessage()), e);
@@ -173,8 +173,8 @@ final class CriContainerClient {
     }
 
     /**
-     * Removes a container that a crash between creation and start left behind and that still has
-     * the name. Returns false if the name conflicts with something else.
+     * Removes a container with the same name that was created but never started, as after an agent
+     * crash. Returns false if there is none.
      */
     private boolean removeNeverStarted(CreateContainerRequest request) {
         var ofSandbox = ContainerFilter.newBuilder().setPodSandboxId(request.getPodSandboxId());

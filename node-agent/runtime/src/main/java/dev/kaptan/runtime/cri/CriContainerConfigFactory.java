@@ -30,7 +30,10 @@ import java.nio.file.Path;
 /** Translates a container spec to a CRI ContainerConfig. */
 final class CriContainerConfigFactory {
 
-    /** Marks privileged containers, so that a later start failure can be explained. */
+    /**
+     * The annotation that records whether a container is privileged, used to explain a start
+     * failure.
+     */
     private static final String PRIVILEGED = "dev.kaptan.privileged";
 
     private final String node;
@@ -40,6 +43,8 @@ final class CriContainerConfigFactory {
     }
 
     /**
+     * Builds the CRI configuration of a container.
+     *
      * @param profile the file of a custom seccomp profile, if any
      */
     ContainerConfig config(
@@ -129,7 +134,10 @@ final class CriContainerConfigFactory {
                                         .setValue(variable.value())));
     }
 
-    /** Disables swap by applying the limit to memory and swap together. */
+    /**
+     * Converts resources to the CRI. Disables swap by setting the memory-plus-swap limit to the
+     * memory limit.
+     */
     static LinuxContainerResources resources(ContainerResources resources) {
         return LinuxContainerResources.newBuilder()
                 .setCpuShares(resources.cpuShares())
@@ -155,7 +163,7 @@ final class CriContainerConfigFactory {
     }
 
     /**
-     * Checks the host path first, because containerd would create a directory for a missing one.
+     * Converts a mount. Rejects a missing host path, which containerd would create as a directory.
      */
     private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount) {
         if (!Files.exists(Path.of(mount.hostPath()))) {

@@ -19,8 +19,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Delivers relist hints from the best source that the engine has: containerd's event stream, the
- * CRI's, or a timer. Events of other nodes on the engine are included, because a relist is cheap.
+ * Notifies a listener when sandboxes or containers may have changed. It uses containerd's event
+ * stream if available, then the CRI's, and otherwise a timer. Events for other nodes that share the
+ * engine are not filtered out, because a relist is cheap.
  */
 final class CriEventWatcher implements RuntimeEventSubscription, Runnable {
 
@@ -63,8 +64,8 @@ final class CriEventWatcher implements RuntimeEventSubscription, Runnable {
     }
 
     /**
-     * Follows the first event stream that the engine supports. If there is none, sends an empty
-     * hint to force a relist.
+     * Follows the first event stream that the engine supports. If there is none, notifies the
+     * listener with an empty ID to force a relist.
      */
     private void follow() {
         criClient.ping();

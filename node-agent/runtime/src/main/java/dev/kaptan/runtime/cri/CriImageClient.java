@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 /** Manages the engine's images, which all nodes on it share. */
 final class CriImageClient {
 
-    /** Large layers take a long time; the engine itself times out on an unresponsive registry. */
+    /**
+     * The timeout for a pull. It is long to allow for large layers; the engine detects a stalled
+     * registry itself.
+     */
     private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,7 +55,7 @@ final class CriImageClient {
         return ImageSpec.newBuilder().setImage(reference).build();
     }
 
-    /** Omits images that have neither a tag nor a digest. */
+    /** Lists the images that have a tag or a digest. */
     List<Image> list() {
         var request = ListImagesRequest.getDefaultInstance();
         return criClient
@@ -92,7 +95,10 @@ final class CriImageClient {
                 emptyToNull(config.path("StopSignal").asText()));
     }
 
-    /** Reads the CRI's own fields, for an engine that does not return the image's configuration. */
+    /**
+     * Returns the image's user from the CRI fields. Used if the engine does not return the OCI
+     * configuration.
+     */
     private static String user(dev.kaptan.cri.api.Cri.Image image) {
         return image.hasUid() ? Long.toString(image.getUid().getValue()) : image.getUsername();
     }
@@ -146,8 +152,9 @@ final class CriImageClient {
     }
 
     /**
-     * Omits the server address: containerd compares it with the host it contacts, which has another
-     * name for docker.io. The agent has already selected these credentials for this image.
+     * Converts credentials without their server address. containerd would compare that with the
+     * host it contacts, which differs for docker.io. The agent has already matched the credentials
+     * to the image.
      */
     private static AuthConfig authorization(RegistryCredentials credentials) {
         return AuthConfig.newBuilder()
@@ -157,7 +164,7 @@ final class CriImageClient {
     }
 
     /**
-     * Checks for use first, because the engine would remove an image that running containers use.
+     * Removes an image, or throws if a container uses it. The engine does not check that itself.
      */
     void remove(String imageId) {
         if (isUsed(imageId)) {

@@ -21,7 +21,10 @@ import java.time.InstantSource;
 /** Reads the logs of this node's containers and rotates them on a background thread. */
 final class CriLogService implements AutoCloseable {
 
-    /** The kubelet's {@code containerLogMonitorInterval}. */
+    /**
+     * How often log sizes are checked, equal to the kubelet's default {@code
+     * containerLogMonitorInterval}.
+     */
     private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(10);
 
     private final CriClient criClient;

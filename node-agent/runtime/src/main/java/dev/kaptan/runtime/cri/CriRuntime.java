@@ -81,7 +81,7 @@ public final class CriRuntime implements ContainerRuntime {
         this.statsProvider = new CriStatsProvider(criClient, containers);
     }
 
-    /** Does not call the engine, which may start later. */
+    /** Creates the runtime without contacting the engine, which may not be running yet. */
     public static CriRuntime connect(CriSettings settings) {
         return new CriRuntime(settings);
     }

@@ -12,10 +12,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Maps RuntimeClass handlers to the runtimes of an engine. Nodes that share the bundled engine each
- * have a handler named after the node, because it selects the sandbox network. That handler is
- * exposed as {@code runc}, as in containerd's default configuration, and those of other nodes are
- * hidden.
+ * Maps RuntimeClass handlers to the runtime handlers of an engine. On Kaptan's embedded containerd,
+ * each node has its own handler, which selects that node's CNI configuration. Users see their
+ * node's handler as {@code runc} and do not see those of other nodes.
  */
 final class CriRuntimeHandlers {
 
@@ -25,7 +24,9 @@ final class CriRuntimeHandlers {
     private final @Nullable String nodeHandler;
 
     /**
-     * @param nodeHandler null if the engine has one configuration for all sandboxes
+     * Creates the mapping.
+     *
+     * @param nodeHandler this node's own handler, or null if the engine has no per-node handlers
      */
     CriRuntimeHandlers(CriClient criClient, @Nullable String nodeHandler) {
         this.criClient = criClient;
@@ -51,7 +52,8 @@ final class CriRuntimeHandlers {
     }
 
     /**
-     * Returns an empty list if the engine does not report handlers, as with containerd before 2.0.
+     * Lists the handlers that Pods can use. The list is empty if the engine reports none, like
+     * containerd before 2.0.
      */
     List<RuntimeHandler> list() {
         var request = StatusRequest.getDefaultInstance();

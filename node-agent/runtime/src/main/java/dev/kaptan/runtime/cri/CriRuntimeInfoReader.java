@@ -45,8 +45,8 @@ final class CriRuntimeInfoReader {
     }
 
     /**
-     * containerd applies CDI specifications by default since 2.0, and CRI-O since 1.28; earlier
-     * versions need it enabled, or ignore the field.
+     * Returns the features of an engine version. CDI counts as supported from containerd 2.0 and
+     * CRI-O 1.28, which enable it by default.
      */
     static Set<RuntimeFeature> features(String engine, String version) {
         var numbers = version.replaceFirst("^v", "").split("[^0-9]+", -1);
@@ -69,7 +69,7 @@ final class CriRuntimeInfoReader {
                 : 0;
     }
 
-    /** Returns the text that follows a key at the start of a line. */
+    /** Returns the rest of the file's first line that starts with the key, or "unknown". */
     private static String value(String file, String key) {
         return text(file)
                 .lines()

@@ -27,7 +27,8 @@ import java.util.List;
 final class CriSandboxClient {
 
     /**
-     * The attempts to start a sandbox while the engine has not loaded a changed CNI configuration.
+     * The maximum attempts to start a sandbox while the engine is still loading a new CNI
+     * configuration.
      */
     private static final int ATTEMPTS = 20;
 
@@ -97,7 +98,7 @@ final class CriSandboxClient {
                 CriTimestamps.instant(found.getCreatedAt()));
     }
 
-    /** Fails with {@link Kind#NOT_FOUND} if there is no sandbox with that ID. */
+    /** Returns a sandbox's status. Fails with {@link Kind#NOT_FOUND} if it does not exist. */
     PodSandboxStatus status(String id) {
         var requested = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).build();
         return criClient.runtime(Kind.OTHER, cri -> cri.podSandboxStatus(requested)).getStatus();
@@ -119,8 +120,8 @@ final class CriSandboxClient {
     }
 
     /**
-     * Starts a sandbox. Returns null for a retry if the engine has not loaded the CNI configuration
-     * yet.
+     * Starts a sandbox and returns its ID. Returns null if the engine has not loaded the CNI
+     * configuration yet and the caller should retry.
      */
     private @Nullable String startOnNetwork(SandboxSpec spec, boolean last) {
         try {
@@ -188,7 +189,7 @@ final class CriSandboxClient {
                         remove(found.getId());
                     });
         } catch (ContainerRuntimeException e) {
-            // the next attempt hits the same problem and reports it
+            // Ignore the failure: the next attempt to start the sandbox reports it.
         }
     }
 

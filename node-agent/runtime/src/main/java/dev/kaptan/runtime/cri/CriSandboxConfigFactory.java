@@ -25,8 +25,8 @@ import java.util.Objects;
 final class CriSandboxConfigFactory {
 
     /**
-     * Annotation that stores the configuration, which every container creation needs again, even
-     * after a restart.
+     * The annotation that stores a sandbox's PodSandboxConfig. CreateContainer needs that config,
+     * even after the agent restarts.
      */
     private static final String CONFIG = "dev.kaptan.sandbox-config";
 

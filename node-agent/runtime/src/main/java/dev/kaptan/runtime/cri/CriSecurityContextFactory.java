@@ -41,6 +41,8 @@ final class CriSecurityContextFactory {
     private CriSecurityContextFactory() {}
 
     /**
+     * Builds the CRI security context of a container.
+     *
      * @param profile the file of a custom seccomp profile, if any
      */
     static LinuxContainerSecurityContext of(

@@ -40,8 +40,8 @@ final class CriStatsProvider {
     }
 
     /**
-     * Returns the statistics that the CRI has no fields for; null if the engine does not report the
-     * PID.
+     * Reads a container's extended statistics from its cgroup. Returns null if the engine does not
+     * report its PID.
      */
     @Nullable ExtendedContainerStats details(String containerId) {
         Long pid = IgnoreNotFound.orNull(() -> containers.pid(containerId));

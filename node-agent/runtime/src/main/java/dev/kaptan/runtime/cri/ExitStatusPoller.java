@@ -9,8 +9,8 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import java.time.Duration;
 
 /**
- * Waits for an exit to appear in the CRI: containerd sends the exit event before its CRI plugin has
- * processed it.
+ * Waits until the CRI reports a container as exited. containerd sends the exit event before its CRI
+ * status is updated.
  */
 final class ExitStatusPoller {
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Rejects host ports that are in use. The {@code portmap} CNI plugin would redirect them away from
- * the process that uses them.
+ * Rejects host ports that are already in use. Otherwise the {@code portmap} CNI plugin would take
+ * their traffic from the current user.
  */
 final class HostPortConflictCheck {
 
@@ -25,7 +25,9 @@ final class HostPortConflictCheck {
     private final Supplier<List<PodSandbox>> sandboxes;
 
     /**
-     * @param sandboxes the sandboxes of all nodes on the engine, which share the host
+     * Creates the check.
+     *
+     * @param sandboxes supplies the sandboxes of all nodes that share the engine
      */
     HostPortConflictCheck(Supplier<List<PodSandbox>> sandboxes) {
         this.sandboxes = sandboxes;

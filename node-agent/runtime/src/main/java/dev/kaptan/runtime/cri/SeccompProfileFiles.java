@@ -17,6 +17,8 @@ final class SeccompProfileFiles {
     private final Path directory;
 
     /**
+     * Creates the writer.
+     *
      * @param directory a directory that the engine sees at the same path
      */
     SeccompProfileFiles(Path directory) {
@@ -24,8 +26,8 @@ final class SeccompProfileFiles {
     }
 
     /**
-     * Runs the call with the profile's file, or with null for a profile that the engine knows by
-     * name.
+     * Writes a custom seccomp profile to a temporary file and passes that file to the call. Passes
+     * null for the default and {@code unconfined} profiles.
      *
      * @param profile as in {@link dev.kaptan.runtime.SecurityContext#seccompProfile()}
      */

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Lists this node's containers in one call, and inspects each only once per state. */
+/**
+ * Lists and inspects this node's Docker containers. A container is inspected again only when its
+ * state changes.
+ */
 final class ContainerInspector<T> {
 
     private static final Set<String> STABLE_STATES = Set.of("running", "exited");
@@ -57,7 +60,10 @@ final class ContainerInspector<T> {
         states.invalidate(id);
     }
 
-    /** Returns null if there is no container with that ID. */
+    /**
+     * Inspects a container. Returns null if it does not exist or does not match this inspector's
+     * label filter.
+     */
     @Nullable T inspect(String id) {
         InspectContainerResponse found = find(engine, id);
         return found == null || !matchesFilter(found) ? null : reader.apply(found);

@@ -11,12 +11,11 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Passes each log message on only once. Engines before 23.0 reread a followed log's file from the
- * start when it is rotated quickly.
+ * Drops duplicate log messages by comparing timestamps. Docker before 23.0 rereads a followed log
+ * file from the start when the log rotates quickly.
  *
- * <p>Expects whole, timestamped messages. Timestamps increase within a stream, because the engine
- * reads its clock for each line. If the clock is set back, a followed log is silent until the clock
- * has caught up.
+ * <p>Each write must be one whole, timestamped message. If the host's clock is set back, new
+ * messages are dropped until it has caught up.
  */
 final class DeduplicatingLogSink implements LogSink {
 
@@ -29,9 +28,7 @@ final class DeduplicatingLogSink implements LogSink {
     private final LogSink sink;
     private final Map<LogStream, LastMessage> lastByStream = new EnumMap<>(LogStream.class);
 
-    /**
-     * The last message of a stream; a line that is too long for one message continues in others.
-     */
+    /** The time of the last message on stdout or stderr, and whether that message ended a line. */
     private record LastMessage(Instant time, boolean endsLine) {}
 
     DeduplicatingLogSink(LogSink sink) {
@@ -54,9 +51,9 @@ final class DeduplicatingLogSink implements LogSink {
     }
 
     /**
-     * Returns the time from which the log must be read to miss nothing.
+     * Returns the time from which a second read must start so that it misses no message.
      *
-     * @param since where the read started; null for the start of the log
+     * @param since the start time of the first read, or null for the start of the log
      */
     @Nullable Instant resumeFrom(@Nullable Instant since) {
         Instant earliest =

@@ -26,8 +26,8 @@ final class DockerBindMounts {
     }
 
     /**
-     * Returns the bind options, or null for the default. With explicit private propagation, the
-     * engine rejects directories that contain its own files.
+     * Returns the bind options, or null for Docker's defaults. Private propagation is never set
+     * explicitly, because Docker then rejects directories that contain its data directory.
      */
     private static @Nullable BindOptions options(Mount mount) {
         return switch (mount.propagation()) {
@@ -38,8 +38,8 @@ final class DockerBindMounts {
     }
 
     /**
-     * Bind options that docker-java lacks. Since API 1.44, engines make read-only mounts recursive
-     * by default; older ones never do, and ignore both fields.
+     * The recursive read-only bind options, which docker-java lacks. Since API 1.44, Docker makes
+     * read-only mounts recursive by default. Older versions never do, and ignore these options.
      */
     private static final class ReadOnlyOptions extends BindOptions {
         private static final long serialVersionUID = 1L;

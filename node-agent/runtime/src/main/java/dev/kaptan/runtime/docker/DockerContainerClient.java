@@ -108,7 +108,10 @@ final class DockerContainerClient {
         }
     }
 
-    /** Removes a container that a crash between creation and start left behind. */
+    /**
+     * Removes a container with this name that was created but never started, as after an agent
+     * crash.
+     */
     private boolean removeNeverStarted(@Nullable String name, ContainerSpec spec) {
         InspectContainerResponse found =
                 name == null ? null : ContainerInspector.find(engine, name);
@@ -132,8 +135,8 @@ final class DockerContainerClient {
     }
 
     /**
-     * Updates swap together with memory, because the engine rejects a memory limit above the
-     * combined limit.
+     * Updates a container's resources. The memory-plus-swap limit changes with the memory limit,
+     * because Docker rejects a memory limit above it.
      */
     void update(String id, ContainerResources resources) {
         var command =

@@ -103,7 +103,10 @@ final class DockerContainerConfigurer {
                 Map.of("max-size", logs.maxSize(), "max-file", Integer.toString(logs.maxFiles())));
     }
 
-    /** Disables swap by applying the limit to memory and swap together. */
+    /**
+     * Sets the resource limits. Disables swap by setting the memory-plus-swap limit to the memory
+     * limit.
+     */
     private void limit(HostConfig config, ContainerResources resources) {
         config.withCpuShares((int) resources.cpuShares())
                 .withOomScoreAdj(features.oomScore(resources.oomScoreAdjust()));

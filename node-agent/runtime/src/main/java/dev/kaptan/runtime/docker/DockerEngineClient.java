@@ -19,7 +19,10 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMapper json) {
 
-    /** The API version of Docker 28.5, the newest that Debian ships. */
+    /**
+     * The newest Docker API version to use, 1.51. It belongs to Docker 28.5, the newest that Debian
+     * ships.
+     */
     private static final int NEWEST_API = 51;
 
     static DockerEngineClient at(DockerSettings settings, ScheduledExecutorService watchdog) {

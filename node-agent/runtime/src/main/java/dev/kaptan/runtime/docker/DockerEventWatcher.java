@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Delivers the engine's events about this node's containers as relist hints. */
+/** Notifies a listener of Docker events for this node's containers, so that it can relist them. */
 final class DockerEventWatcher implements RuntimeEventSubscription, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEventWatcher.class);
@@ -32,7 +32,10 @@ final class DockerEventWatcher implements RuntimeEventSubscription, Runnable {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
-    /** The events that change list results; exec causes many others. */
+    /**
+     * The Docker events that signal a container state change. Others, such as exec events, are
+     * filtered out.
+     */
     private static final List<String> EVENT_TYPES =
             List.of("create", "start", "die", "oom", "pause", "unpause", "destroy");
 
@@ -91,7 +94,10 @@ final class DockerEventWatcher implements RuntimeEventSubscription, Runnable {
         }
     }
 
-    /** Opens the event stream, then sends an empty hint to force a relist for any missed events. */
+    /**
+     * Opens the event stream, then notifies the listener with an empty ID, so that it relists and
+     * catches up on missed events.
+     */
     private void connect() {
         open.set(engine.http().stream("GET", target));
         if (closed) {

@@ -18,7 +18,8 @@ final class DockerExceptionTranslator {
     private DockerExceptionTranslator() {}
 
     /**
-     * Calls the engine. An error is reported with the given kind, unless the object is not found.
+     * Runs a Docker call. Translates a failure to the given kind, or to {@code NOT_FOUND} for a
+     * missing object.
      */
     static <T> T translated(Kind kind, Supplier<T> call) {
         try {
@@ -33,7 +34,7 @@ final class DockerExceptionTranslator {
         }
     }
 
-    /** Checks a response that did not go through docker-java. */
+    /** Throws if a raw HTTP response from the engine has an error status. */
     static void check(Kind kind, EngineResponse engineResponse) {
         if (engineResponse.getStatusCode() >= 400) {
             throw ContainerRuntimeException.of(

@@ -36,7 +36,7 @@ final class DockerImageClient {
         this.loader = new BuiltInImageLoader(engine);
     }
 
-    /** Omits the sandbox image, and images that have neither a tag nor a digest. */
+    /** Lists the images, except the pause image and those with neither a tag nor a digest. */
     List<Image> list() {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,

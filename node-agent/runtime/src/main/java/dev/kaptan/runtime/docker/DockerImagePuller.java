@@ -22,8 +22,8 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * Pulls an image and reads the engine's progress stream, whose status is 200 even if the pull
- * fails.
+ * Pulls images. Errors are read from Docker's progress stream, because the HTTP status is 200 even
+ * if the pull fails.
  */
 final class DockerImagePuller {
 

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads image layers from the output of {@code docker save}. Their order comes at the end of the
- * archive, so all layers are buffered until then.
+ * Reads image layers from the output of {@code docker save}. The manifest that lists their order
+ * comes last in the archive, so all layers are buffered on disk first.
  */
 final class DockerLayerReader {
 
@@ -66,7 +66,10 @@ final class DockerLayerReader {
         }
     }
 
-    /** The files of a saved image, stored under numbers because their names are untrusted. */
+    /**
+     * The extracted files of a {@code docker save} archive. They get numeric file names, because
+     * the archive's names are untrusted.
+     */
     private static final class SavedImage {
         private final Path directory;
         private final Map<String, Path> files = new HashMap<>();

@@ -9,12 +9,13 @@ import java.time.Instant;
 /**
  * The parameters of a log request to the engine.
  *
- * @param tail the number of messages from the end, or null for all; a long line has several
+ * @param tail the number of messages from the end, or null for all; Docker splits a long line into
+ *     several messages
  */
 record DockerLogQuery(
         boolean follow, boolean timestamps, @Nullable Instant since, @Nullable Long tail) {
 
-    /** A larger {@code tailLines} value selects the whole log. */
+    /** The largest {@code tailLines} value passed to Docker. Larger values read the whole log. */
     private static final long MAX_LINES = 1L << 30;
 
     static DockerLogQuery of(LogOptions options) {

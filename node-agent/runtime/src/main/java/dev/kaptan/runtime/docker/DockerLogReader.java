@@ -19,7 +19,10 @@ import java.util.Objects;
 /** Reads logs through the engine's API, which handles rotation. */
 final class DockerLogReader {
 
-    /** Extra messages to read beyond the requested lines, because long lines have several. */
+    /**
+     * How many more messages than lines to request, because Docker splits a long line into several
+     * messages.
+     */
     private static final int MARGIN = 16;
 
     private final DockerEngineClient engine;
@@ -62,8 +65,8 @@ final class DockerLogReader {
     }
 
     /**
-     * Follows a log, then reads its remainder, because engines before 23.0 end the stream as soon
-     * as the container exits.
+     * Follows a log, then reads it once more for any missed lines. Docker before 23.0 ends the
+     * stream as soon as the container exits.
      */
     private void follow(String id, boolean tty, DockerLogQuery query, LogSink sink)
             throws IOException {
@@ -90,7 +93,10 @@ final class DockerLogReader {
         copy(id, tty, last, new LineLimitingLogSink(sink, lines));
     }
 
-    /** Returns the instant at which the requested lines start. */
+    /**
+     * Returns the timestamp from which to read to get the last {@code tail} lines; null means the
+     * whole log.
+     */
     private @Nullable Instant tailStart(String id, boolean tty, DockerLogQuery query)
             throws IOException {
         if (query.tail() == null) {
@@ -116,7 +122,7 @@ final class DockerLogReader {
         }
     }
 
-    /** Passes on whole messages with their timestamps. */
+    /** Copies the log to the sink, one whole, timestamped message per write. */
     private void copy(String id, boolean tty, DockerLogQuery query, LogSink sink)
             throws IOException {
         try (EngineStream stream = open(id, query.withTimestamps())) {

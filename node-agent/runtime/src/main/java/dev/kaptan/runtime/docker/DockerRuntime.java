@@ -62,7 +62,7 @@ public final class DockerRuntime implements ContainerRuntime {
     private final Set<DockerEventWatcher> subscriptions = ConcurrentHashMap.newKeySet();
 
     /**
-     * Does not call the engine, which may start later.
+     * Creates the runtime without contacting the engine, which may not be running yet.
      *
      * @param watchdog aborts calls that take too long; shut down by {@link #close()}
      */
@@ -97,7 +97,7 @@ public final class DockerRuntime implements ContainerRuntime {
         };
     }
 
-    /** Creates a runtime with its own watchdog, which is idle while no call is in progress. */
+    /** Creates a runtime with its own watchdog thread, which aborts calls that take too long. */
     public static DockerRuntime of(DockerSettings settings) {
         var watchdog =
                 Executors.newSingleThreadScheduledExecutor(

@@ -23,7 +23,8 @@ final class DockerRuntimeHandlers {
     private DockerRuntimeHandlers() {}
 
     /**
-     * Returns the raw {@code GET /info} response, because docker-java's model lacks these fields.
+     * Returns the raw {@code GET /info} response, because docker-java's model lacks the runtimes'
+     * features.
      */
     static JsonNode info(DockerEngineClient engine) {
         EngineResponse engineResponse = engine.http().call("GET", "/info", null);
@@ -31,7 +32,10 @@ final class DockerRuntimeHandlers {
         return engine.tree(engineResponse);
     }
 
-    /** The default runtime comes first, with an empty name. */
+    /**
+     * Returns the handlers in a {@code GET /info} response. The default one comes first and has an
+     * empty name.
+     */
     static List<RuntimeHandler> of(JsonNode info) {
         var known = new TreeMap<String, Boolean>();
         info.path("Runtimes")

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 /** Runs sandboxes as containers of the pause program. */
 final class DockerSandboxClient {
 
-    /** The attempts to start a sandbox when other containers take its address. */
+    /**
+     * The maximum attempts to start a sandbox. It is retried if another container has taken its IP
+     * address.
+     */
     private static final int ATTEMPTS = 5;
 
     private final DockerEngineClient engine;
@@ -96,7 +99,10 @@ final class DockerSandboxClient {
                 DockerContainerStateConverter.created(found));
     }
 
-    /** Returns the address that the adapter assigned, or else the one that the engine assigned. */
+    /**
+     * Returns a sandbox's IP address: the one that Kaptan stored in its labels, or else the one
+     * that Docker assigned.
+     */
     private static @Nullable String address(InspectContainerResponse found, RuntimeLabels labels) {
         if (labels.address() != null) {
             return labels.address();

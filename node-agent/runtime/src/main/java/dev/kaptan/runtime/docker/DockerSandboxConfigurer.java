@@ -24,7 +24,10 @@ final class DockerSandboxConfigurer {
 
     static final String TYPE = "podsandbox";
 
-    /** The kubelet's value, so that the sandbox is the last process of a Pod to be killed. */
+    /**
+     * The sandbox's OOM score adjustment, as in the kubelet, so that it is killed after the Pod's
+     * containers.
+     */
     private static final int OOM_SCORE = -998;
 
     private final String node;

@@ -19,8 +19,8 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Reads container usage from the kernel's files, which is cheap, or from the slower engine API if
- * the agent cannot see them.
+ * Reads container usage from cgroup files, or from Docker's slower stats API if the agent cannot
+ * see those files.
  */
 final class DockerStatsProvider {
 
@@ -46,7 +46,8 @@ final class DockerStatsProvider {
     }
 
     /**
-     * Returns the statistics that only the kernel provides; null if the agent cannot see its files.
+     * Reads a container's extended statistics from its cgroup. Returns null if the agent cannot see
+     * the cgroup files.
      */
     @Nullable ExtendedContainerStats details(String containerId) {
         InspectContainerResponse found = ContainerInspector.find(engine, containerId);
@@ -54,7 +55,10 @@ final class DockerStatsProvider {
         return pid == null || pid == 0 ? null : cgroups.details(pid, containerId);
     }
 
-    /** The engine reports the writable layer; the agent adds the log if it can read it. */
+    /**
+     * Returns the size of a container's writable layer, plus its log if the agent can read that
+     * file.
+     */
     @Nullable Long diskUsage(String containerId) {
         EngineResponse engineResponse =
                 engine.http().call("GET", "/containers/" + containerId + "/json?size=true", null);
@@ -85,8 +89,8 @@ final class DockerStatsProvider {
     }
 
     /**
-     * Reads the usage from the engine API. The call takes a second, so it holds no concurrency
-     * permit.
+     * Reads the usage from Docker's stats API. The call takes a second, so it is exempt from the
+     * concurrent call limit.
      */
     private @Nullable ContainerUsage queryEngine(String containerId) {
         EngineResponse engineResponse =

@@ -53,8 +53,8 @@ final class DockerStreamSession implements StreamSession {
     }
 
     /**
-     * Returns whether to attach stdout. One output is always attached, or the engine would keep the
-     * connection open until the input ends.
+     * Returns whether to attach stdout. It is also attached if the client requested no output,
+     * because Docker would otherwise keep the connection open until stdin ends.
      */
     static boolean attachesStdout(StreamOptions options) {
         return options.stdout() || !options.stderr();

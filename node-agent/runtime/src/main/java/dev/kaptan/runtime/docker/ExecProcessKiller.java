@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Kills the process of a command that timed out or lost its terminal. The engine has no API for
- * this, so the agent kills it if it can see the host's processes, and otherwise leaves it running.
+ * Kills an exec command that timed out or lost its terminal. Docker has no API for this, so the
+ * agent signals the process itself. If the agent cannot see the host's processes, the command keeps
+ * running.
  */
 final class ExecProcessKiller {
 

@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.docker;
 
-/** Waits for the process behind a session to exit. */
+/** Waits for the process of an exec or attach session to exit. */
 @FunctionalInterface
 interface ExitCodeWaiter {
 

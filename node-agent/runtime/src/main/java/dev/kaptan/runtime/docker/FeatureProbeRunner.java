@@ -30,9 +30,10 @@ final class FeatureProbeRunner {
     }
 
     /**
-     * Returns the engine's error message, or null if the container starts.
+     * Starts a test container with this configuration. Returns Docker's error message, or null if
+     * it starts.
      *
-     * @param feature distinguishes the containers of different probes
+     * @param feature the name of the tested feature, used to label the container
      */
     @Nullable String rejectionMessage(String feature, HostConfig config) {
         Map<String, String> labels =

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Detects host features that cannot be queried, only tried. Detection runs in the background when
- * the engine first responds, or else for the first container that needs the feature. A rejected
- * feature is not tried again.
+ * Detects host features that Docker does not report, by starting test containers. A test runs in
+ * the background when Docker first responds, or when a container first needs the feature. A
+ * rejected feature is not tested again.
  */
 final class HostFeatureDetector implements AutoCloseable {
 
@@ -39,7 +39,10 @@ final class HostFeatureDetector implements AutoCloseable {
                                 "privileged", HostConfig.newHostConfig().withPrivileged(true)));
     }
 
-    /** Probes once, in the background, for negative OOM scores, which every sandbox uses. */
+    /**
+     * Tests once, in the background, whether the host allows negative OOM scores, which every
+     * sandbox uses.
+     */
     void detectInBackground() {
         Thread thread =
                 Thread.ofVirtual().name("host-feature-detector").unstarted(this::detectQuietly);
@@ -56,7 +59,7 @@ final class HostFeatureDetector implements AutoCloseable {
         }
     }
 
-    /** Waits for a running probe container, so that it leaves nothing behind. */
+    /** Waits for a background test to finish, so that its container is not left behind. */
     @Override
     public void close() {
         Thread thread = background.get();
@@ -79,7 +82,10 @@ final class HostFeatureDetector implements AutoCloseable {
         };
     }
 
-    /** Returns the requested score, or 0 if the host does not allow negative scores. */
+    /**
+     * Returns the OOM score adjustment to use: the requested one, or 0 if it is negative and the
+     * host does not allow that.
+     */
     int oomScore(int requested) {
         if (requested >= 0) {
             return requested;

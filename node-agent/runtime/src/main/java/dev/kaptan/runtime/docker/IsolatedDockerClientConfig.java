@@ -20,7 +20,10 @@ record IsolatedDockerClientConfig(EngineAddress address) implements DockerClient
         return URI.create(address.uri());
     }
 
-    /** Paths have no version, because {@link DockerEngineClient#http} adds the prefix. */
+    /**
+     * Keeps docker-java from adding an API version to request paths; {@link
+     * DockerEngineClient#http} adds it.
+     */
     @Override
     public RemoteApiVersion getApiVersion() {
         return RemoteApiVersion.UNKNOWN_VERSION;

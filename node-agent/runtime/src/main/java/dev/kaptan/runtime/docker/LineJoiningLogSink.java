@@ -16,9 +16,6 @@ final class LineJoiningLogSink implements LogSink {
     private final boolean keepTimestamps;
     private final Set<LogStream> withinLine = EnumSet.noneOf(LogStream.class);
 
-    /**
-     * @param keepTimestamps whether each line keeps its timestamp
-     */
     LineJoiningLogSink(LogSink sink, boolean keepTimestamps) {
         this.sink = sink;
         this.keepTimestamps = keepTimestamps;

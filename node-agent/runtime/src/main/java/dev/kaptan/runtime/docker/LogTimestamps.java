@@ -8,7 +8,9 @@ import java.util.Arrays;
 /** Parses the timestamps that the engine puts before log messages. */
 final class LogTimestamps {
 
-    /** RFC 3339 in UTC with nine fractional digits, followed by a space. */
+    /**
+     * The length of a timestamp prefix: RFC 3339 in UTC with nine fractional digits, and a space.
+     */
     static final int LENGTH = "2006-01-02T15:04:05.000000000Z ".length();
 
     private LogTimestamps() {}

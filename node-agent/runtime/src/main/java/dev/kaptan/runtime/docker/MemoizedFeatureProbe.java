@@ -17,8 +17,8 @@ final class MemoizedFeatureProbe {
     /**
      * The result of a feature probe.
      *
-     * @param first true for the caller that ran it
-     * @param rejection the engine's message, or null if it succeeded
+     * @param first true only for the caller that ran the probe
+     * @param rejection the engine's error message, or null if the feature works
      */
     record FeatureProbeResult(boolean first, @Nullable String rejection) {}
 

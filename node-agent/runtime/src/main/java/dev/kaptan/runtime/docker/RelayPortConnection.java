@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A connection through the relay program, whose input is framed. */
+/**
+ * A port-forward connection through the relay program in the sandbox, which expects length-prefixed
+ * input frames.
+ */
 final class RelayPortConnection implements PortConnection {
 
     private static final int MAX_FRAME_BYTES = 0xffff;

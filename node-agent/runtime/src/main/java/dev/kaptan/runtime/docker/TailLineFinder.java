@@ -11,7 +11,10 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Finds the start times of the last lines of a log from its last timestamped messages. */
+/**
+ * Finds the timestamp at which the last N lines of a log start, for {@code tailLines}. It receives
+ * the log's last messages.
+ */
 final class TailLineFinder implements LogSink {
 
     /**
@@ -28,9 +31,11 @@ final class TailLineFinder implements LogSink {
     private long messages;
 
     /**
-     * @param lineCount the number of lines, at least one
-     * @param requestedMessages the number of messages requested from the engine; fewer mean that
-     *     the whole log was read
+     * Creates the finder.
+     *
+     * @param lineCount the number of lines to find, at least one
+     * @param requestedMessages the number of messages requested from Docker; receiving fewer means
+     *     that the whole log was read
      */
     TailLineFinder(long lineCount, long requestedMessages) {
         this.lineCount = lineCount;
@@ -53,7 +58,7 @@ final class TailLineFinder implements LogSink {
         return messages < requestedMessages;
     }
 
-    /** Returns whether the start times are known without reading earlier messages. */
+    /** Returns whether enough messages were received to find the start of all requested lines. */
     boolean known() {
         return complete() || starts.stream().filter(LineStart::certain).count() >= lineCount;
     }

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  */
 final class AptPackageFetcher {
 
-    /** A line of {@code APT::Status-Fd} (apt's README.progress-reporting), with the percentage. */
+    /** Matches a download status line of {@code APT::Status-Fd} and captures the percentage. */
     private static final Pattern STATUS = Pattern.compile("dlstatus:[^:]*:(\\d+)\\b.*");
 
-    /** A line of {@code --print-uris}: URL, file, size and digest. */
+    /** Matches a line of {@code apt-get --print-uris} and captures the .deb file name. */
     private static final Pattern FILE = Pattern.compile("'[^']+' (\\S+\\.deb) \\d+ .*");
 
-    /** A line of {@code apt-cache policy}. */
+    /** Matches the {@code Candidate} line of {@code apt-cache policy} and captures the version. */
     private static final Pattern CANDIDATE = Pattern.compile(" +Candidate: (\\d\\S*)");
 
     private static final int STEP = 20;
@@ -37,19 +37,22 @@ final class AptPackageFetcher {
     private final Consumer<String> progress;
     private final List<String> settings;
 
-    /** The options for Kaptan's own package lists; empty while the host's are used. */
+    /**
+     * The apt options that select Kaptan's own package lists. Empty while the host's lists are
+     * used.
+     */
     private List<String> lists = List.of();
 
     /**
-     * @param work the download directory; a later call resumes from its contents
+     * Creates the fetcher.
+     *
+     * @param work the download directory; files already there are reused
      */
     AptPackageFetcher(Path work, Consumer<String> progress) {
         this(work, progress, List.of());
     }
 
-    /**
-     * @param settings apt settings that override the host's, each as {@code NAME=VALUE}
-     */
+    /** Creates a fetcher with apt settings ({@code NAME=VALUE}) that override the host's. */
     AptPackageFetcher(Path work, Consumer<String> progress, List<String> settings) {
         this.work = work;
         this.progress = progress;
@@ -62,9 +65,9 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Unpacks the engine's packages into a directory.
+     * Unpacks the container engine's packages into {@code target}.
      *
-     * @param home the final location of that directory when the programs run
+     * @param home the path that {@code target} is moved to before the programs run
      */
     void unpackInto(Path target, Path home) throws IOException {
         unpackEngine(!EngineBinaries.hostHasIptables(), target, home);
@@ -116,8 +119,8 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Returns whether every package has an archive. apt silently skips an installed package that
-     * its lists lack.
+     * Returns whether every package has an archive. apt silently skips a package that is installed
+     * but missing from its package lists.
      */
     private static boolean isComplete(DebianPackageSet packages, List<String> archives) {
         return packages.names().stream()
@@ -128,7 +131,10 @@ final class AptPackageFetcher {
         return apt("apt-get", lists, install(packages), new DownloadProgress(packages));
     }
 
-    /** Fetches Kaptan's own package lists, which all later calls use if this succeeds. */
+    /**
+     * Downloads a private copy of the apt package lists. If that succeeds, later calls use it
+     * instead of the host's.
+     */
     ProcessResult refreshLists() throws IOException {
         createDirectories();
         var own = List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
@@ -146,7 +152,7 @@ final class AptPackageFetcher {
     }
 
     /**
-     * The versions that apt would install, by package; needs no network. Omits unknown packages.
+     * Returns the version that apt would install for each known package, without using the network.
      */
     Map<String, String> candidates(Collection<String> names) {
         var arguments = Stream.concat(Stream.of("policy"), names.stream()).toList();
@@ -169,8 +175,8 @@ final class AptPackageFetcher {
     }
 
     /**
-     * Returns the names of the required archives. An interrupted attempt may have left files of an
-     * older release next to them, so apt is asked what it would fetch into an empty cache.
+     * Returns the .deb file names that the packages need. It asks apt instead of listing the
+     * download directory, which may contain older versions.
      */
     private List<String> requiredArchives(DebianPackageSet packages) {
         var options = new ArrayList<>(lists);

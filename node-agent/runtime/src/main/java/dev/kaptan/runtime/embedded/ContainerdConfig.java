@@ -17,7 +17,10 @@ record ContainerdConfig(
         List<String> nodes,
         Snapshotter snapshotter) {
 
-    /** How layers are combined: with overlay mounts, or by copying if those are unavailable. */
+    /**
+     * The containerd snapshotter, which combines image layers with overlay mounts or, as a
+     * fallback, by copying.
+     */
     enum Snapshotter {
         OVERLAYFS("overlayfs"),
         NATIVE("native");
@@ -30,8 +33,8 @@ record ContainerdConfig(
     }
 
     /**
-     * Each node gets a runtime handler with its name, because the handler selects the sandbox
-     * network. Negative OOM scores are omitted only if the host rejects them.
+     * Returns the configuration as TOML. It defines one runtime handler per node, so that each node
+     * can have its own CNI configuration.
      */
     String text() {
         return """

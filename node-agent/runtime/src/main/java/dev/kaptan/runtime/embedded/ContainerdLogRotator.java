@@ -25,7 +25,9 @@ final class ContainerdLogRotator {
     }
 
     /**
-     * @param limit in bytes, for each of the two files
+     * Creates the rotator.
+     *
+     * @param limit the size in bytes at which the log is rotated
      */
     ContainerdLogRotator(Path file, long limit) {
         this.file = file;
@@ -40,8 +42,8 @@ final class ContainerdLogRotator {
     }
 
     /**
-     * Returns the length of the sparse hole at the start of a truncated log. It occurs if
-     * containerd was started by an earlier Kaptan version, without append mode.
+     * Returns the length of the run of zero bytes at the start of a truncated log, or 0. The run
+     * appears if containerd's log is not in append mode, as in earlier Kaptan versions.
      */
     private long holeLength() throws IOException {
         try (var log = FileChannel.open(file)) {
@@ -50,7 +52,10 @@ final class ContainerdLogRotator {
         }
     }
 
-    /** Does nothing if the log is empty or missing. */
+    /**
+     * Copies the log to its {@code .1} file and truncates it. Does nothing if the log is empty or
+     * missing.
+     */
     void rotate() throws IOException {
         if (file.toFile().length() == 0) {
             return;

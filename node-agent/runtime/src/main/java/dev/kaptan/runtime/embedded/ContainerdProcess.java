@@ -20,8 +20,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * The containerd process of an engine. It runs in its own session and outlives the process that
- * started it, because container output passes through it.
+ * The containerd process of an embedded engine. It runs in its own session and keeps running when
+ * Kaptan exits, because container output passes through it.
  */
 final class ContainerdProcess {
 

@@ -16,7 +16,7 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** Waits until no other process holds the directory, which it creates if needed. */
+    /** Locks a directory, creating it if needed. Waits while another process holds the lock. */
     static DirectoryLock acquire(Path directory) throws IOException, InterruptedException {
         var file = Files.createDirectories(directory).resolve("lock");
         var lock =

@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * A containerd in a single directory that serves the <a
- * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> to the nodes of this host.
- * Each node has a runtime handler with its name. The engine requires Linux and root. It outlives
- * this process, and {@link #start} adopts it.
+ * A containerd instance that Kaptan runs from a single directory. It serves the <a
+ * href="https://kubernetes.io/docs/concepts/architecture/cri/">CRI</a> to the nodes of this host,
+ * with one runtime handler per node. It requires Linux and root. It keeps running when this process
+ * exits, and a later {@link #start} reuses it.
  *
- * <p>Not safe for concurrent processes: the caller must own the directory.
+ * <p>Only one process at a time may manage the directory.
  */
 public final class EmbeddedEngine {
 
@@ -110,8 +110,8 @@ public final class EmbeddedEngine {
     }
 
     /**
-     * Starts the engine and returns once it is serving. Downloads missing programs, resumes after
-     * an earlier failure, and adopts an engine that is running with these settings.
+     * Starts the engine and returns once it is serving. Downloads any missing programs first. An
+     * engine that is already running with these settings is reused.
      *
      * @param progress receives a message for each slow step
      * @throws ContainerRuntimeException {@code ENGINE_UNAVAILABLE} with a one-line, actionable
@@ -175,7 +175,8 @@ public final class EmbeddedEngine {
     }
 
     /**
-     * Records what the engine is waiting for, so that every node can report it; empty to clear it.
+     * Writes what containerd is waiting for to a file that all nodes on this host read. An empty
+     * string deletes the file.
      */
     void publishWaitReason(String what) {
         try {

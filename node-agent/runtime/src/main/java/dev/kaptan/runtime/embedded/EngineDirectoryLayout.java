@@ -11,7 +11,10 @@ import java.util.zip.CRC32;
 /** The layout of the files in an engine's directory. */
 record EngineDirectoryLayout(Path directory) {
 
-    /** {@code sockaddr_un.sun_path} has 108 bytes, of which the last is 0 (unix(7)). */
+    /**
+     * The longest Unix socket path: {@code sun_path} has 108 bytes, including the terminator
+     * (unix(7)).
+     */
     private static final int MAX_SOCKET_PATH_LENGTH = 107;
 
     static final String CONFIG = "config.toml";
@@ -31,7 +34,10 @@ record EngineDirectoryLayout(Path directory) {
         }
     }
 
-    /** Returns by how many bytes a directory's path is too long; zero or negative if it fits. */
+    /**
+     * Returns by how many bytes the engine's socket paths in this directory would exceed the length
+     * limit; zero or less if they fit.
+     */
     static int excessPathLength(Path directory) {
         var longest = socket(directory) + ".ttrpc";
         return longest.getBytes(StandardCharsets.UTF_8).length - MAX_SOCKET_PATH_LENGTH;
@@ -58,7 +64,9 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve(POD_RANGE);
     }
 
-    /** Returns the one-line status file that exists while the engine is not running. */
+    /**
+     * Returns the file that says why the engine is not running. It is absent while the engine runs.
+     */
     Path waitReasonFile() {
         return directory.resolve("news");
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Finds or installs the engine's programs: from their directory, the host, or its package mirror.
- * The directory is created atomically.
+ * Finds the embedded engine's programs in Kaptan's programs directory or on the host. If they are
+ * missing, downloads them with apt and creates that directory atomically.
  */
 final class EngineInstaller {
 

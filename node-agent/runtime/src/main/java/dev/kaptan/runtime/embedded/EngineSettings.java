@@ -7,9 +7,9 @@ import java.util.List;
  * Settings of an embedded engine.
  *
  * @param directory holds all of the engine's data; one engine per directory
- * @param programs the directory with the engine's programs, populated if they are missing. Several
- *     engines may share it
- * @param nodes the nodes that use the engine, each through a runtime handler with its name
+ * @param programs the directory with the engine's programs, which are downloaded if missing;
+ *     several engines may share it
+ * @param nodes the names of the nodes that use the engine; each gets its own runtime handler
  */
 public record EngineSettings(Path directory, Path programs, List<String> nodes) {
 

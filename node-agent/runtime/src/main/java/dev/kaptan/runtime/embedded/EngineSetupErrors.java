@@ -7,7 +7,10 @@ import dev.kaptan.runtime.adapter.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Creates the errors that keep an engine from running, each as a one-line, actionable message. */
+/**
+ * Creates the exceptions for failures to set up the embedded engine, each with a one-line,
+ * actionable message.
+ */
 final class EngineSetupErrors {
 
     private static final String DISK_FULL = "No space left on device";
@@ -60,7 +63,10 @@ final class EngineSetupErrors {
                         .formatted(directory));
     }
 
-    /** Includes the exception type, because many file system exceptions name only the file. */
+    /**
+     * Formats an exception with its type, because the message of a file system exception is often
+     * only a path.
+     */
     static String describe(IOException e) {
         var message = e.getMessage();
         return message == null

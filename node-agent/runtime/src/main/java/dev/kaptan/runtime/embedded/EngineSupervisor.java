@@ -49,9 +49,7 @@ public final class EngineSupervisor implements AutoCloseable {
         return start(engine, () -> engine.start(publish.andThen(progress)), RETRY);
     }
 
-    /**
-     * @param retry the delay after a failed attempt
-     */
+    /** Starts supervising with a custom start action and retry delay. */
     static EngineSupervisor start(EmbeddedEngine engine, StartAttempt attempt, Duration retry) {
         var supervisor = new EngineSupervisor(engine, attempt, retry);
         supervisor.thread.start();
@@ -92,7 +90,10 @@ public final class EngineSupervisor implements AutoCloseable {
         }
     }
 
-    /** Logs a repeated failure only once. */
+    /**
+     * Publishes why the engine failed to start, and logs the reason unless it is the same as last
+     * time.
+     */
     private void reportFailure(String message) {
         if (Thread.currentThread().isInterrupted()) {
             return; // closed: an interrupted attempt is not a failure

@@ -25,7 +25,10 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     /** The containerd namespace of CRI containers. */
     private static final String NAMESPACE = "k8s.io";
 
-    /** The entries that a cluster on Docker also keeps in the directory. */
+    /**
+     * The entries of the engine directory that also exist when the cluster uses Docker instead of
+     * containerd.
+     */
     private static final Set<String> SHARED_WITH_DOCKER =
             Set.of(
                     EngineDirectoryLayout.PULL_RECORDS,

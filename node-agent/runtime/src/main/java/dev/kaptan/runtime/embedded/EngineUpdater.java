@@ -24,7 +24,9 @@ public final class EngineUpdater {
 
     private static final Path HOST_LISTS = Path.of("/var/lib/apt/lists");
 
-    /** How long to wait for a running cluster to restart containerd itself. */
+    /**
+     * How long to wait for a running cluster to restart containerd before the updater starts it.
+     */
     private static final Duration SUPERVISOR_GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -35,7 +37,9 @@ public final class EngineUpdater {
     private final List<String> aptSettings;
 
     /**
-     * @param directory the engine directory of a cluster, which need not exist
+     * Creates the updater.
+     *
+     * @param directory a cluster's engine directory, which need not exist
      */
     public EngineUpdater(Path directory) {
         this(
@@ -137,7 +141,8 @@ public final class EngineUpdater {
                 check(each, apt);
             }
             var newer = available();
-            // One broken source fails the refresh, but the host's own lists may still suffice.
+            // A failed refresh is an error only if no updates were found, because one broken apt
+            // source fails the whole refresh.
             if (!refresh.succeeded() && newer.isEmpty()) {
                 throw EngineSetupErrors.unavailable(
                         "the package lists cannot be fetched: " + refresh.reason());
@@ -199,8 +204,8 @@ public final class EngineUpdater {
     }
 
     /**
-     * Restarts containerd. Lets a running cluster start it first, so that it stays in the cluster's
-     * cgroup.
+     * Restarts containerd if it is running. After stopping it, waits for a running cluster to start
+     * it again, so that it stays in the cluster's cgroup.
      */
     private void restart(Consumer<String> progress) throws IOException, InterruptedException {
         var process = new ContainerdProcess(new EngineDirectoryLayout(directory));

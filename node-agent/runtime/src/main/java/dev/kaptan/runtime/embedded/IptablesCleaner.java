@@ -29,8 +29,8 @@ record IptablesCleaner(Path iptables) {
     }
 
     /**
-     * Removes host-port rules of sandboxes that the engine left behind, and the plugin's own rules
-     * after the last host port.
+     * Removes the portmap plugin's rules for these sandboxes. Also removes the plugin's shared
+     * chains if no host port remains.
      */
     void removePorts(List<String> sandboxes) {
         for (var rule : remove("nat", rule -> isOf(rule, sandboxes))) {

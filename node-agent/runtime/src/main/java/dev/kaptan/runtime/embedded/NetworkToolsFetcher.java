@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  */
 public final class NetworkToolsFetcher {
 
-    /** The package of each program. */
+    /** The Debian package that provides each program. */
     private static final Map<String, String> PACKAGES =
             Map.of(
                     "nft",
@@ -38,9 +38,7 @@ public final class NetworkToolsFetcher {
     private final Predicate<String> hostHas;
     private final List<String> aptSettings;
 
-    /**
-     * @param directory the tools directory, see {@link #directory}
-     */
+    /** Creates a fetcher that stores the programs in the directory from {@link #directory}. */
     public NetworkToolsFetcher(Path directory) {
         this(directory, EngineBinaries::hostHas, List.of());
     }
@@ -57,7 +55,8 @@ public final class NetworkToolsFetcher {
     }
 
     /**
-     * Returns the directory with the programs, to be searched before the host's; it may not exist.
+     * Returns the directory of the fetched programs, which may not exist. Search it before the
+     * host's {@code PATH}.
      */
     public Path bin() {
         return directory.resolve("bin");

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Checks whether a file system supports overlay mounts; another overlay, for example, does not. */
+/**
+ * Checks whether a file system can hold overlay mounts. A file system that is itself an overlay
+ * cannot.
+ */
 final class OverlaySupportCheck {
 
     /** The warning for users, formatted with the engine's directory. */

@@ -27,7 +27,7 @@ record PackageDirectory(Path path) {
         return sibling(".new");
     }
 
-    /** Returns the download directory; an attempt resumes from what an earlier one left there. */
+    /** Returns the download directory. Files left there by an interrupted attempt are reused. */
     Path downloads() {
         return sibling(".fetched");
     }
@@ -40,7 +40,7 @@ record PackageDirectory(Path path) {
         return path.resolveSibling(path.getFileName() + suffix);
     }
 
-    /** Returns the staging directory, empty. */
+    /** Creates an empty staging directory, replacing any existing one, and returns it. */
     Path stage() throws IOException {
         FileTrees.delete(staging());
         return Files.createDirectories(staging());
@@ -85,8 +85,9 @@ record PackageDirectory(Path path) {
     }
 
     /**
-     * Returns the versions by package; empty unless the programs came from apt. Earlier builds
-     * recorded none, so their containerd gets version 0, which is older than every package.
+     * Returns the unpacked versions by package; empty unless the programs came from apt. Earlier
+     * Kaptan builds recorded no versions, so their containerd is reported as version 0 and gets
+     * updated.
      */
     Map<String, String> versions() throws IOException {
         var versions = read(VERSIONS);
@@ -95,7 +96,7 @@ record PackageDirectory(Path path) {
                 : versions;
     }
 
-    /** The newer versions that the last check found, by package. */
+    /** Returns the newer versions that the last update check found, by package. */
     Map<String, String> newer() throws IOException {
         return read(NEWER);
     }

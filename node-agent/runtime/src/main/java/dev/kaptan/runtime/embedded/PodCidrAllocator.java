@@ -65,7 +65,7 @@ record PodCidrAllocator(CidrClaims claims) {
         Files.writeString(files.podRange(), range + "\n");
     }
 
-    /** Releases an engine's range, even if its file is lost. Idempotent. */
+    /** Releases an engine's Pod CIDR, even if the file that records it is missing. Idempotent. */
     void release(EngineDirectoryLayout files) throws IOException {
         var range = readRecorded(files.podRange());
         for (var claimed : range == null ? CANDIDATES : List.of(range)) {
@@ -74,13 +74,18 @@ record PodCidrAllocator(CidrClaims claims) {
         claims.removeEmptyDirectories();
     }
 
-    /** Returns null if no range is recorded; a crash may leave an empty file. */
+    /**
+     * Reads the Pod CIDR from a file. Returns null if the file is missing or, after a crash, empty.
+     */
     static @Nullable Ipv4Cidr readRecorded(Path file) throws IOException {
         var text = Files.exists(file) ? Files.readString(file).strip() : "";
         return text.isEmpty() ? null : Ipv4Cidr.parseSubnet(text);
     }
 
-    /** Returns the ranges of running engines, which may have no Pod and therefore no route yet. */
+    /**
+     * Returns the Pod CIDRs of running engines. The routing table does not show them until a Pod
+     * has started.
+     */
     private static List<Ipv4Cidr> rangesOfRunningEngines() throws IOException {
         var ranges = new ArrayList<Ipv4Cidr>();
         for (var directory : ContainerdProcess.directories()) {

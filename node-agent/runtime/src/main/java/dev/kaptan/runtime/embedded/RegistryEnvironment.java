@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The proxy and CA environment variables with which containerd reaches registries. It reads them at
- * startup.
+ * The proxy and CA environment variables that containerd uses to reach registries. containerd reads
+ * them only at startup.
  *
  * @param values the values by name
  */
@@ -34,9 +34,9 @@ record RegistryEnvironment(Map<String, String> values) {
     }
 
     /**
-     * Returns a comment with a hash of the variables for containerd's configuration, so that
-     * changing them restarts the engine. It omits the values, because proxy URLs may contain
-     * passwords.
+     * Returns a TOML comment with a hash of the variables. Adding it to containerd's configuration
+     * makes a changed variable restart the engine. The values are hashed because proxy URLs may
+     * contain passwords.
      */
     String fingerprintComment() {
         if (values.isEmpty()) {

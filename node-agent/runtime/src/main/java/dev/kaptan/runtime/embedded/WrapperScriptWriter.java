@@ -27,15 +27,16 @@ final class WrapperScriptWriter {
     private WrapperScriptWriter() {}
 
     /**
-     * Writes or replaces a script atomically.
+     * Writes or replaces a wrapper script atomically.
      *
-     * @param script named like the program
-     * @param unpacked the current location of the packages
-     * @param home their location when the script runs
+     * @param script the script's path; its file name is the program's name
+     * @param unpacked the directory that holds the unpacked packages now
+     * @param home the directory that will hold them when the script runs
      */
     static void write(Path script, Path unpacked, Path home) throws IOException {
         var name = script.getFileName().toString();
-        // Use the multi-call binary for iptables, whose symlink only update-alternatives creates.
+        // For iptables, run the multi-call binary directly: an unpacked package has no "iptables"
+        // symlink.
         boolean multiCall = name.equals(DebianPackageSet.IPTABLES);
         var file = multiCall ? "xtables-nft-multi" : name;
         var program =

@@ -15,10 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records the CIDR ranges that the clusters on one host have claimed for one purpose. A stopped
- * cluster, for example after a reboot, has neither processes nor routes that reveal its range.
+ * Records which cluster on this host owns which CIDR, so that clusters do not overlap. The claims
+ * are files, because a stopped cluster has no processes or routes that reveal its CIDR.
  *
- * @param directory holds a file for each claimed range, containing its owner's directory
+ * @param directory holds one file per claimed CIDR, which contains the path of the owner's
+ *     directory
  */
 public record CidrClaims(Path directory) {
 
@@ -52,8 +53,8 @@ public record CidrClaims(Path directory) {
     }
 
     /**
-     * Returns false if another owner, running or not, has the range. Returns true if this process
-     * cannot write to the directory; its claims then protect nothing.
+     * Claims a range. Returns false if another owner, running or not, has it. If this process may
+     * not write to the claims directory, returns true without recording the claim.
      */
     public boolean tryClaim(Ipv4Cidr range, Path owner) throws IOException {
         var claim = claimFile(range);
@@ -79,7 +80,7 @@ public record CidrClaims(Path directory) {
     /**
      * Releases a range. Idempotent.
      *
-     * @return whether this owner had it
+     * @return whether the range was claimed by this owner
      */
     public boolean release(Ipv4Cidr range, Path owner) throws IOException {
         var claim = claimFile(range);

@@ -28,7 +28,10 @@ public record FileSystemUsage(
     /** Calls statvfs, because Java's {@code FileStore} does not report inodes. */
     private static final class Statvfs {
 
-        /** Larger than {@code struct statvfs} in any libc for 64-bit Linux. */
+        /**
+         * The buffer size, which is larger than {@code struct statvfs} in any libc for 64-bit
+         * Linux.
+         */
         private static final long SIZE = 256;
 
         /** Indexes of the eight-byte fields of {@code struct statvfs}. */
@@ -76,8 +79,8 @@ public record FileSystemUsage(
     }
 
     /**
-     * Queries the file system that contains a path. May block indefinitely if that is on an
-     * unreachable server, pinning a carrier thread, so call it on a platform thread.
+     * Returns the usage of the file system that contains a path. The native call can block
+     * indefinitely on an unreachable network file system, so do not call this on a virtual thread.
      */
     public static FileSystemUsage of(Path path) throws IOException {
         if (System.getProperty("os.name").equals("Linux")) {

@@ -19,7 +19,8 @@ public final class HostMounts {
     private static final Path TABLE = Path.of("/proc/self/mounts");
 
     /**
-     * One line per mount: ID, parent, device, root, mount point, options, then tags up to a hyphen.
+     * The kernel's mount table. Each line has the ID, parent, device, root, mount point, options,
+     * and tags up to a hyphen.
      */
     private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
 
@@ -60,9 +61,7 @@ public final class HostMounts {
         return failure == null ? mount("--make-shared", place) : failure;
     }
 
-    /**
-     * Checks the mount that contains a path: the last one with the longest matching mount point.
-     */
+    /** Returns whether the mount that contains this path has shared propagation. */
     private static boolean isShared(Path real) throws IOException {
         Path longest = Path.of("/");
         boolean shared = false;
@@ -107,7 +106,10 @@ public final class HostMounts {
         }
     }
 
-    /** Returns the mounts in the kernel's order: a mount comes after the one it is mounted on. */
+    /**
+     * Returns the mount points below a directory, in the kernel's order: parents before their
+     * submounts.
+     */
     private static List<Path> below(Path directory) throws IOException {
         if (!Files.exists(TABLE) || !Files.exists(directory)) {
             return List.of();

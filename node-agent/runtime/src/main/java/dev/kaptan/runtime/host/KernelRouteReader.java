@@ -15,7 +15,10 @@ public final class KernelRouteReader {
 
     private KernelRouteReader() {}
 
-    /** Returns an empty list on systems that do not expose the table. */
+    /**
+     * Returns the destination networks of the host's routes, or an empty list if {@code /proc} does
+     * not provide them.
+     */
     public static List<Ipv4Cidr> read() throws IOException {
         return Files.exists(TABLE) ? parse(Files.readAllLines(TABLE)) : List.of();
     }

@@ -1,6 +1,6 @@
 /**
- * Utilities for the host's directories, mounts and networks, used by engines, volumes and clusters.
- * Independent of containers.
+ * Utilities for the host's directories, mounts and networks. They do not depend on a container
+ * engine.
  */
 @NullMarked
 package dev.kaptan.runtime.host;

@@ -20,6 +20,8 @@ final class ApiVersionNegotiator {
     private volatile @Nullable String prefix;
 
     /**
+     * Creates the negotiator.
+     *
      * @param newest the highest minor version of API 1.x to use; 0 for unversioned paths
      */
     ApiVersionNegotiator(int newest) {
@@ -28,9 +30,9 @@ final class ApiVersionNegotiator {
     }
 
     /**
-     * Returns the path prefix.
+     * Returns the version prefix for request paths, negotiating it on first use.
      *
-     * @param versionRequest supplies the response to {@code GET /version}; called once
+     * @param versionRequest sends {@code GET /version} and returns the response
      */
     String prefix(Supplier<EngineResponse> versionRequest) {
         var known = prefix;

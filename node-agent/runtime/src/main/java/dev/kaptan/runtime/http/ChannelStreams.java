@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
 /**
- * Streams for both directions of a channel that can be used concurrently. Those of {@link
+ * Input and output streams for a channel that can be used concurrently. The streams from {@link
  * java.nio.channels.Channels} share one lock, so a blocked reader would block the writer.
  */
 final class ChannelStreams {

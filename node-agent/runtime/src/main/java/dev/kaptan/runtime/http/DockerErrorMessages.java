@@ -25,7 +25,7 @@ public final class DockerErrorMessages {
         }
     }
 
-    /** The engine's message in an exception. */
+    /** Returns the engine's error message from a docker-java exception. */
     public static String message(RuntimeException e) {
         String message = e.getMessage();
         return message == null ? e.getClass().getSimpleName() : message(message);

@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The HTTP client for an engine, and docker-java's transport. A Unix socket connection costs 0.1
- * ms, so there is no pool that could go stale, and a restarted engine is usable immediately.
+ * The HTTP client for a container engine, also used as docker-java's transport. It opens a
+ * connection for each call, which takes only 0.1 ms on a Unix socket. There is no pool that could
+ * go stale when the engine restarts.
  */
 public final class EngineHttpClient implements DockerHttpClient {
 
@@ -44,10 +45,12 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /**
+     * Creates a client that negotiates the API version.
+     *
      * @param callTimeout the time after which an unresponsive engine counts as unavailable
      * @param concurrentCalls the limit on concurrent calls, excluding streams
      * @param watchdog aborts calls that take too long
-     * @param newestApi the newest version 1.x of the Docker Engine API to use; 0 for unversioned
+     * @param newestApi the highest minor version of Docker Engine API 1.x to use; 0 for unversioned
      *     paths
      */
     public EngineHttpClient(
@@ -74,7 +77,8 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /**
-     * Sends one request and returns the whole response, regardless of status. Waits for a permit.
+     * Sends one request and returns the whole response, whatever its status. Waits if the limit on
+     * concurrent calls is reached.
      */
     public EngineResponse call(String method, String target, byte @Nullable [] body) {
         return callWithPermit(method, target, Map.of(), body);
@@ -143,18 +147,22 @@ public final class EngineHttpClient implements DockerHttpClient {
         return new EngineResponse(response, bytes);
     }
 
-    /** Opens a streaming response; only its headers have a deadline. */
+    /** Opens a streaming response. The call timeout applies only until the headers arrive. */
     public EngineStream stream(String method, String target) {
         return open(method, target, Map.of(), null, callTimeout);
     }
 
-    /** Like {@link #stream}, for requests where the engine must contact another server first. */
+    /**
+     * Like {@link #stream}, but waits longer for the response headers, as an image pull requires.
+     */
     public EngineStream slowStartingStream(
             String method, String target, Map<String, String> headers, Duration extraTimeout) {
         return open(method, target, headers, null, callTimeout.plus(extraTimeout));
     }
 
-    /** Upgrades the connection to the raw streams of a command. */
+    /**
+     * Sends an exec or attach request and upgrades the connection to Docker's raw stream protocol.
+     */
     public EngineStream upgrade(String target, byte[] json) {
         var headers = new HashMap<String, String>();
         headers.put("Connection", "Upgrade");
@@ -221,8 +229,8 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /**
-     * Runs the operation and closes the connection at the deadline, because Unix sockets have no
-     * read timeout.
+     * Runs the operation and closes the connection if it exceeds the timeout. Java's Unix socket
+     * channels have no read timeout.
      */
     private <T> T withDeadline(
             EngineConnection connection, Duration timeout, HttpOperation<T> httpOperation)

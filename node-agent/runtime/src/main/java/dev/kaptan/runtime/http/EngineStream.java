@@ -21,14 +21,14 @@ public final class EngineStream implements AutoCloseable {
     }
 
     /**
-     * Returns the sending direction. Closing it sends end-of-file, while the peer's output
-     * continues.
+     * Returns the stream to the engine. Closing it sends end-of-file; the response can still be
+     * read.
      */
     public OutputStream out() {
         return connection.out();
     }
 
-    /** Wakes a blocked reader, which then fails. Idempotent. */
+    /** Closes the connection, which makes a blocked read fail. Idempotent. */
     @Override
     public void close() {
         connection.close();

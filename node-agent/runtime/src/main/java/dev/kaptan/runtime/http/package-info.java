@@ -1,6 +1,6 @@
 /**
- * An HTTP client for the engine, with one connection per call: docker-java's commands, long-lived
- * streams and upgraded connections with half-close. Independent of what the calls mean.
+ * An HTTP client for container engines, with one connection per call. It supports docker-java's
+ * commands, long-lived streams and upgraded connections with half-close.
  */
 @NullMarked
 package dev.kaptan.runtime.http;

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Reads the kernel's accounting, v1 and v2 ({@code cgroup-v1/memory.rst}, {@code cgroup-v2.rst} of
- * the kernel's documentation).
+ * Reads container statistics from cgroup v1 and v2 files (see the kernel's {@code
+ * cgroup-v1/memory.rst} and {@code cgroup-v2.rst}).
  */
 public final class CgroupStatsReader {
 
@@ -23,10 +23,7 @@ public final class CgroupStatsReader {
     private final Path root;
     private final DiskIoStatsReader disks;
 
-    /**
-     * @param proc {@code /proc}
-     * @param sys {@code /sys}
-     */
+    /** Creates a reader with the given locations of {@code /proc} and {@code /sys}. */
     public CgroupStatsReader(Path proc, Path sys) {
         this.proc = proc;
         this.root = sys.resolve("fs/cgroup");
@@ -39,7 +36,8 @@ public final class CgroupStatsReader {
     }
 
     /**
-     * Returns null if the cgroup files or the host's processes are not visible.
+     * Returns a container's CPU and memory usage, or null if its process or cgroup files are not
+     * visible.
      *
      * @param pid the PID of a process in the container
      */
@@ -55,7 +53,10 @@ public final class CgroupStatsReader {
         }
     }
 
-    /** Returns null in the same cases as {@link #usage}. */
+    /**
+     * Returns a container's extended statistics, or null if its process or cgroup files are not
+     * visible.
+     */
     public @Nullable ExtendedContainerStats details(long pid, String containerId) {
         try {
             var group = group(pid, containerId);

@@ -13,7 +13,7 @@ final class CpuThrottlingReader {
 
     private CpuThrottlingReader() {}
 
-    /** Returns null if there is no CPU limit. */
+    /** Returns a cgroup's CPU throttling statistics, or null if it has no CPU limit. */
     static @Nullable CpuThrottling throttling(ProcessCgroup group) throws IOException {
         var directory = group.find("cpu");
         if (directory == null) {

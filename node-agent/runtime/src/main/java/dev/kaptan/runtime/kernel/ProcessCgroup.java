@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The control group of a process.
+ * The cgroup of a process.
  *
- * @param root {@code /sys/fs/cgroup}
- * @param memberships lines of the form {@code number:controller,controller:/path}; version 2 has no
- *     controllers there
+ * @param root the cgroup mount point, normally {@code /sys/fs/cgroup}
+ * @param memberships the content of {@code /proc/PID/cgroup}: lines of the form {@code
+ *     ID:controllers:path}
  */
 record ProcessCgroup(Path root, String memberships) {
 
@@ -68,7 +68,10 @@ record ProcessCgroup(Path root, String memberships) {
         return Long.parseLong(Files.readString(file).strip());
     }
 
-    /** The value of a line {@code key value}, or null. */
+    /**
+     * Returns the number from the line {@code KEY VALUE} that has this key, or null if there is
+     * none.
+     */
     static @Nullable Long find(String text, String key) {
         return text.lines()
                 .filter(line -> line.startsWith(key + " "))

@@ -1,6 +1,6 @@
 /**
- * Reads the kernel's accounting for a container's processes: cgroups v1 and v2, and their network
- * interfaces. It never calls an engine.
+ * Reads container statistics from the kernel: cgroup v1 and v2 files, and network interface
+ * counters. It never calls a container engine.
  */
 @NullMarked
 package dev.kaptan.runtime.kernel;

@@ -27,8 +27,8 @@ public interface ContainerScript {
     }
 
     /**
-     * Returns the message with which exec, attach and port-forward are rejected; null if commands
-     * run. Probes are not rejected.
+     * Returns the error message for exec, attach and port-forward requests, or null to allow them.
+     * Exec probes are always allowed.
      */
     default @Nullable String streamRejectionMessage() {
         return null;

@@ -59,7 +59,10 @@ record InMemoryContainer(
                 : this;
     }
 
-    /** Returns the container as exited if its lifetime is over. */
+    /**
+     * Returns the container's state at the given time: exited if its lifetime is over, otherwise
+     * unchanged.
+     */
     InMemoryContainer asOf(Instant now) {
         if (behaviour.lifetime() != null && state instanceof Running(Instant startedAt)) {
             Instant end = startedAt.plus(behaviour.lifetime());

@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
  */
 public final class InMemoryContainerRuntime implements ContainerRuntime {
 
-    /** Describes a small host. */
+    /** The default runtime information: a host with 4 CPUs and 8 GiB of memory. */
     private static final RuntimeInfo SMALL = runtimeInfo("memory", 4, 8L << 30);
 
     private final Clock clock;
@@ -70,9 +70,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         this(clock, script, SMALL);
     }
 
-    /**
-     * @param info the runtime's self-description, see {@link #runtimeInfo}
-     */
+    /** Creates a runtime that reports the given information; see {@link #runtimeInfo}. */
     public InMemoryContainerRuntime(Clock clock, ContainerScript script, RuntimeInfo info) {
         this.info = info;
         this.clock = clock;
@@ -122,7 +120,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return info;
     }
 
-    /** Describes an engine with this name that has all features that need no host files. */
+    /** Returns the runtime information of a simulated engine that has all features except CDI. */
     public static RuntimeInfo runtimeInfo(String name, int cpus, long memoryBytes) {
         return new RuntimeInfo(
                 name,
@@ -299,7 +297,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 options, stdin -> script.exec(container, command, stdin));
     }
 
-    /** Not simulated. */
+    /** Always fails, because attach is not simulated. */
     @Override
     public StreamSession openAttach(String containerId, StreamOptions options) {
         running(containerId);
@@ -308,7 +306,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 Kind.EXEC, "the in-memory runtime cannot attach to containers");
     }
 
-    /** Not simulated. */
+    /** Always fails, because port forwarding is not simulated. */
     @Override
     public PortConnection openPort(String sandboxId, int port) {
         rejectIfConfigured(Kind.NETWORK);
@@ -341,7 +339,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
         return container != null && container.isRunning();
     }
 
-    /** Reports a hundredth of a CPU since the start, and 1 MiB of memory. */
+    /** Reports a constant usage of 10 millicores and 1 MiB of memory. */
     @Override
     public @Nullable ContainerUsage usage(String containerId) {
         checkAvailable();

@@ -69,7 +69,10 @@ final class InMemoryStreamSession implements StreamSession {
     @Override
     public void resize(int width, int height) {}
 
-    /** Without requested outputs, the command does not wait for the end of its input. */
+    /**
+     * Returns the exit code. If neither stdout nor stderr was requested, closes stdin first so that
+     * the command runs.
+     */
     @Override
     public int awaitExit() throws InterruptedException {
         if (!options.stdout() && !options.stderr()) {

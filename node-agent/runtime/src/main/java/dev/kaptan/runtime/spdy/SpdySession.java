@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One side of a SPDY/3.1 connection. Netty encodes and decodes the frames on the callers' threads,
- * so a slow reader slows the sender down. There are no flow-control windows, which Kubernetes
- * servers and clients neither send nor honor. Any thread may send; only one at a time may receive.
+ * One side of a SPDY/3.1 connection. Frames are encoded and decoded on the callers' threads, so a
+ * slow reader slows the sender down. SPDY flow control is not implemented, because Kubernetes does
+ * not use it. Any thread may send; only one at a time may receive.
  */
 public final class SpdySession implements AutoCloseable {
 
@@ -43,9 +43,7 @@ public final class SpdySession implements AutoCloseable {
     /** Receives the peer's frames. */
     public interface FrameListener {
 
-        /**
-         * @param headers by case-insensitive name
-         */
+        /** Called when the peer opens a stream. Header names are case-insensitive. */
         default void opened(int stream, Map<String, String> headers) throws IOException {}
 
         void data(int stream, byte[] bytes) throws IOException;
@@ -148,7 +146,8 @@ public final class SpdySession implements AutoCloseable {
     }
 
     /**
-     * Decodes arbitrarily split bytes from the peer and delivers the completed frames.
+     * Decodes bytes from the peer, which may contain partial frames, and passes each complete frame
+     * to the listener.
      *
      * @return false once the peer has ended the session
      */

@@ -13,16 +13,16 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
- * Checks each header before commons-compress parses it. The library ignores checksums, recurses for
- * each extended header, and keeps extended headers and sparse maps of any size in memory.
+ * A tar stream that validates each header before commons-compress parses it. The library ignores
+ * checksums and does not limit the number or size of extended headers and sparse maps.
  */
 final class GuardedTarInputStream extends TarArchiveInputStream {
     private static final int BLOCK = 512;
     private static final int MAX_HEADER_BYTES = 1 << 20;
 
     /**
-     * The limit on headers per entry. Valid entries need at most four: pax, long name, long link
-     * and their own.
+     * The limit on headers per entry. A valid entry needs at most four: pax, long name, long link
+     * and the regular header.
      */
     private static final int MAX_HEADERS_PER_ENTRY = 8;
 
@@ -68,7 +68,10 @@ final class GuardedTarInputStream extends TarArchiveInputStream {
                 || header.isGNULongLinkEntry();
     }
 
-    /** Returns whether another pax header follows; the last one wins, as in container engines. */
+    /**
+     * Returns whether another pax header follows the current one. Only the last one applies, as in
+     * container engines.
+     */
     private boolean isSuperseded(int length) throws IOException {
         in.mark(length + BLOCK);
         var records = new String(in.readNBytes(length), ISO_8859_1);

@@ -18,7 +18,7 @@ public record TarEntry(
         /** Another name for an earlier file in the archive. */
         HARD_LINK,
 
-        /** Devices and pipes. */
+        /** A device file or named pipe. */
         OTHER
     }
 }

@@ -9,7 +9,7 @@ public sealed interface AuthChange {
 
     record Disable() implements AuthChange {}
 
-    /** {@code passwordHash} is null for a user without a password. */
+    /** Adds a user. {@code passwordHash} is null if the user has no password. */
     record AddUser(String name, @Nullable String passwordHash) implements AuthChange {}
 
     record DeleteUser(String name) implements AuthChange {}

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The immutable state of all users and roles.
  *
- * @param revision starts at 1 and increases with every change, as in etcd
+ * @param revision the auth revision, which starts at 1 and increases with every change
  */
 public record AuthState(
         boolean enabled,
@@ -18,7 +18,7 @@ public record AuthState(
         SortedMap<String, User> users,
         SortedMap<String, Role> roles) {
 
-    /** Authentication disabled, with no users or roles. */
+    /** The initial state: authentication is disabled, and there are no users or roles. */
     public static final AuthState DISABLED =
             new AuthState(false, 1, Collections.emptySortedMap(), Collections.emptySortedMap());
 

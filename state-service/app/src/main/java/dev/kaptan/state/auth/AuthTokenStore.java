@@ -19,9 +19,7 @@ public final class AuthTokenStore {
     private final Clock clock;
     private final Duration ttl;
 
-    /**
-     * @param ttl how long a token stays valid after its last use
-     */
+    /** Creates a store in which a token expires {@code ttl} after its last use. */
     public AuthTokenStore(Clock clock, Duration ttl) {
         this.clock = clock;
         this.ttl = ttl;

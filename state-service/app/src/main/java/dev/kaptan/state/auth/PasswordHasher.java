@@ -7,10 +7,7 @@ public final class PasswordHasher {
 
     private static final int COST = 10;
 
-    /**
-     * Verified in place of an unknown user's hash, so that timing does not reveal which users
-     * exist.
-     */
+    /** The hash checked for an unknown user, so that timing does not reveal which users exist. */
     private static final String DUMMY_HASH = hash("nobody");
 
     private PasswordHasher() {}
@@ -20,7 +17,8 @@ public final class PasswordHasher {
     }
 
     /**
-     * Returns the user if the password matches. The error does not reveal whether the user exists.
+     * Returns the user if the password matches. Throws the same {@link AuthException} for an
+     * unknown user as for a wrong password.
      */
     public static User verify(AuthState state, String name, String password) {
         var user = state.users().get(name);

@@ -38,14 +38,14 @@ public final class PermissionChecker {
         }
     }
 
-    /** Allows users to read their own account, and administrators to read all. */
+    /** Requires the caller to be the named user or an administrator. */
     public void checkUserVisible(String name) {
         if (!name.equals(caller.user())) {
             checkAdmin();
         }
     }
 
-    /** Allows users to read their own roles, and administrators to read all. */
+    /** Requires the caller to have the named role or to be an administrator. */
     public void checkRoleVisible(String name) {
         var user = state.users().get(caller.user());
         if (user == null || !user.roles().contains(name)) {

@@ -2,7 +2,7 @@ package dev.kaptan.state.auth;
 
 import java.util.List;
 
-/** A named set of permissions, which are sorted by key. */
+/** A named role with its permissions, sorted by key. */
 public record Role(String name, List<Permission> permissions) {
 
     /** The role with all permissions. */

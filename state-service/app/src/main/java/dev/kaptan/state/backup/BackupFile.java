@@ -17,8 +17,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A backup on disk, as Maintenance.Snapshot streams it: a snapshot of the store, zeros up to a
- * multiple of 512 bytes, and the SHA-256 of everything before (docs/reference/state-format.md).
+ * A backup file in the format that etcd's Maintenance.Snapshot call streams here: a store snapshot,
+ * zero padding to a multiple of 512 bytes, and the SHA-256 of all preceding bytes
+ * (docs/reference/state-format.md).
  */
 public record BackupFile(Path path) {
 
@@ -60,7 +61,7 @@ public record BackupFile(Path path) {
     }
 
     /**
-     * Verifies both checksums and reads the store from the backup.
+     * Verifies the file's checksums and returns the store that it contains.
      *
      * @throws IOException if the file is truncated, corrupt or not a Kaptan backup
      */
@@ -86,7 +87,7 @@ public record BackupFile(Path path) {
         target.write(digest.digest());
     }
 
-    /** Returns the number of bytes that {@link #write} writes. Takes as long as writing. */
+    /** Returns the backup's size in bytes. Serializes the whole snapshot to count them. */
     public static long size(StoreSnapshot snapshot) throws IOException {
         var counted = new ByteCountingOutputStream(OutputStream.nullOutputStream());
         write(snapshot, counted);

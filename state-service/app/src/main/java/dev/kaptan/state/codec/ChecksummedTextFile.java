@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A file with one line of text and a checksum line: {@code crc32c} followed by the first line's
- * checksum in eight hex digits.
+ * A file with one line of text, followed by a line with {@code crc32c} and the text's checksum in
+ * eight hex digits.
  */
 public final class ChecksummedTextFile {
 
@@ -19,7 +19,7 @@ public final class ChecksummedTextFile {
     private ChecksummedTextFile() {}
 
     /**
-     * Returns the text. Files from older versions have one line and no checksum.
+     * Returns the line of text. Accepts files without a checksum, which older versions wrote.
      *
      * @throws IOException if the file cannot be read or is corrupt
      */

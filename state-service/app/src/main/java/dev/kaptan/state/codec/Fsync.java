@@ -5,7 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Flushes files and directories to disk so that later steps can rely on them. */
+/** Flushes files and directories to disk. */
 public final class Fsync {
 
     private Fsync() {}

@@ -33,9 +33,7 @@ final class AbortableServerCall<Q, A>
 
     private ServerCall.Listener<Q> handler = new ServerCall.Listener<>() {};
 
-    /**
-     * @param onEnd runs when the call has ended; may run more than once
-     */
+    /** Wraps a call. {@code onEnd} runs when the call ends, possibly more than once. */
     AbortableServerCall(ServerCall<Q, A> call, Consumer<AbortableServerCall<Q, A>> onEnd) {
         super(call);
         this.onEnd = onEnd;
@@ -47,7 +45,9 @@ final class AbortableServerCall<Q, A>
         return new AbortAwareListener(handler);
     }
 
-    /** Closes the call with the given status. The handler sees a client cancellation. */
+    /**
+     * Closes the call with the given status. To the handler, the client appears to have cancelled.
+     */
     void abort(Status status) {
         sending.lock();
         try {

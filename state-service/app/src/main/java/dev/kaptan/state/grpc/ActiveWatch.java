@@ -7,7 +7,7 @@ import dev.kaptan.state.watch.RangeWatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A watch and the revision up to which its client has received events. Used by one stream only. */
+/** A watch and its position in the event history. Each belongs to one gRPC stream. */
 final class ActiveWatch {
 
     private static final long NOT_READING = 0;
@@ -52,8 +52,8 @@ final class ActiveWatch {
     }
 
     /**
-     * Starts reading events at the revision. Returns false if a read is in progress, which will
-     * reach the revision anyway.
+     * Starts reading events at revision {@code from}. Returns false if the watch is already
+     * reading, because it will then reach that revision anyway.
      */
     boolean startReading(long from) {
         if (isReading()) {
@@ -64,9 +64,9 @@ final class ActiveWatch {
     }
 
     /**
-     * Returns the events for the next response, as complete revisions in order; {@link #isReading}
-     * indicates whether more may follow. Throws {@link
-     * dev.kaptan.state.mvcc.RequestRejectedException} if they have been compacted.
+     * Returns the events for the next response, in order and without splitting a revision. If
+     * {@link #isReading} is true afterwards, more events may follow. Throws {@link
+     * dev.kaptan.state.mvcc.RequestRejectedException} if the events have been compacted.
      */
     List<Event> read(MvccStore store, long upTo) {
         var events = new ArrayList<Event>();

@@ -61,8 +61,8 @@ final class AlarmRequestHandler {
     }
 
     /**
-     * Activates or deactivates alarms and returns those that changed. Deactivating with member 0
-     * and no kind clears all alarms.
+     * Activates or deactivates alarms and returns those that changed. For deactivation, member 0
+     * matches all members and a null kind matches all kinds.
      */
     private List<Alarms.Alarm> set(long member, Alarms.@Nullable AlarmKind kind, boolean active) {
         authorizer.requireAdmin();

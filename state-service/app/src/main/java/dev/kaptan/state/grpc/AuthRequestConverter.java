@@ -92,8 +92,8 @@ final class AuthRequestConverter {
     }
 
     /**
-     * Returns the password's hash, or decodes {@code given}, the base64-encoded bcrypt hash that
-     * etcd accepts instead.
+     * Hashes the password. If the client sent a base64-encoded bcrypt hash instead ({@code given}),
+     * returns that hash.
      */
     private static String hash(String password, String given) {
         if (!password.isEmpty() || given.isEmpty()) {

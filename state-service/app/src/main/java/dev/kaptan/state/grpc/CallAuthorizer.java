@@ -12,9 +12,7 @@ import dev.kaptan.state.store.StateStore;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Authenticates and authorizes every gRPC call. Costs one field read while authentication is off.
- */
+/** Authenticates and authorizes gRPC calls. Adds almost no cost while authentication is off. */
 final class CallAuthorizer {
 
     private final StateStore store;
@@ -25,7 +23,7 @@ final class CallAuthorizer {
         this.tokens = tokens;
     }
 
-    /** Returns the caller of the current call. Rejects unknown tokens. */
+    /** Returns the identity behind the current gRPC call. Throws if its token is unknown. */
     Caller caller() {
         return caller(CallerCredentials.current());
     }

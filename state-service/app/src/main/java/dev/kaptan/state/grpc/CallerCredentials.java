@@ -28,7 +28,10 @@ record CallerCredentials(Metadata headers, Attributes connection) {
     /** The header in which etcd's HTTP clients send the token. */
     private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
-    /** Marks a call from a gRPC gateway, whose certificate does not identify the client. */
+    /**
+     * The header that the gRPC gateway adds. The TLS certificate of such a call identifies the
+     * gateway, not the client.
+     */
     private static final Metadata.Key<String> PROXIED = key("grpcgateway-accept");
 
     /** Returns an interceptor that stores each call's credentials for {@link #current}. */
@@ -65,7 +68,10 @@ record CallerCredentials(Metadata headers, Attributes connection) {
         return token == null ? headers.get(AUTHORIZATION) : token;
     }
 
-    /** Returns the common name of the client certificate. */
+    /**
+     * Returns the client certificate's common name, or null if there is no certificate or the call
+     * came through a gRPC gateway.
+     */
     @Nullable String commonName() {
         var session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         if (session == null || headers.containsKey(PROXIED)) {

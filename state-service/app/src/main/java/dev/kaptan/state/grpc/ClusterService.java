@@ -28,9 +28,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final UnaryCallRunner calls;
     private final String clientUrl;
 
-    /**
-     * @param clientUrl where clients reach this member
-     */
+    /** Creates the service. {@code clientUrl} is the URL at which clients reach this member. */
     ClusterService(
             StateStore store,
             CallAuthorizer authorizer,

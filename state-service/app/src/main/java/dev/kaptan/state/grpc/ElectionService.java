@@ -23,8 +23,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Semaphore;
 
 /**
- * etcd's v3election service. The owner of an election's oldest key is the leader, and that key
- * holds the proclaimed value.
+ * etcd's v3election service. The candidate with the oldest key under the election's name is the
+ * leader, and that key holds the value that the leader proclaims.
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
@@ -145,13 +145,13 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         }
     }
 
-    /** Drains all permits, because the next read sees every change so far. */
+    /** Waits for a change, then discards further signals, because the next read covers them. */
     private static void awaitChange(Semaphore changes) throws InterruptedException {
         changes.acquire();
         changes.drainPermits();
     }
 
-    /** Returns the current leader. The response has no key if there is none. */
+    /** Returns the election's leader, or a response without a key if it has none. */
     private LeaderResponse leader(ByteString name) {
         var first = kv.range(LockAndElectionQueue.first(name));
         var response = LeaderResponse.newBuilder().setHeader(first.getHeader());

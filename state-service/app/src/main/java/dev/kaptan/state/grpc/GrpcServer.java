@@ -43,8 +43,8 @@ import javax.net.ssl.SSLException;
 public final class GrpcServer implements AutoCloseable {
 
     /**
-     * The margin by which a gRPC message may exceed the request limit, so that clients get etcd's
-     * "request is too large" error.
+     * How far a gRPC message may exceed the request size limit. The margin lets an oversized
+     * request fail with etcd's "request is too large" instead of a transport error.
      */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
@@ -56,7 +56,7 @@ public final class GrpcServer implements AutoCloseable {
     private final Server server;
     private final @Nullable Server inProcess;
 
-    /** etcd's {@code --auth-token-ttl}. */
+    /** The default of etcd's {@code --auth-token-ttl}. */
     private static final Duration TOKEN_TTL = Duration.ofMinutes(5);
 
     /** Creates the token store and subscribes it to the entries that the state machine applies. */
@@ -151,8 +151,8 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Ends streams that require a leader if none has been known for a while. Call once a second,
-     * from one thread.
+     * Closes streams that use etcd's require-leader option if the cluster has had no leader for
+     * three checks. Call this once a second, from one thread.
      */
     public void checkForLeader() {
         requiredLeader.check();

@@ -48,10 +48,10 @@ public record GrpcSettings(
     }
 
     /**
-     * PEM files: the server's certificate and key.
+     * The PEM files of the server's certificate and key.
      *
-     * @param clientCa CA that must have signed the certificates of clients, as etcd's {@code
-     *     --trusted-ca-file}; null: clients need no certificate and stay anonymous
+     * @param clientCa the CA that must have signed client certificates, like etcd's {@code
+     *     --trusted-ca-file}; if null, clients need no certificate
      */
     public record Tls(Path certificate, Path key, @Nullable Path clientCa) {}
 }

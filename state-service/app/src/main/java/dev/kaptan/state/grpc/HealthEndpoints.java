@@ -21,7 +21,7 @@ final class HealthEndpoints {
     private final StateStore store;
     private final Map<String, List<HealthCheck>> probes;
 
-    /** A named check that supplies a failure reason, or null if it passes. */
+    /** A named health check. {@code problem} returns the failure reason, or null on success. */
     private record HealthCheck(String name, Supplier<@Nullable String> problem) {}
 
     HealthEndpoints(StateStore store) {
@@ -39,7 +39,10 @@ final class HealthEndpoints {
                                 new HealthCheck("non_learner", this::checkNonLearner)));
     }
 
-    /** Runs the check named in the path, or all checks of the probe that are not excluded. */
+    /**
+     * Runs the single check that the path names, such as {@code /readyz/NAME}, or else all checks
+     * of the endpoint that the request does not exclude.
+     */
     EndpointResponse handle(EndpointRequest endpointRequest) {
         var path = endpointRequest.path();
         int slash = path.indexOf('/', 1);
@@ -85,7 +88,7 @@ final class HealthEndpoints {
                 : null;
     }
 
-    /** A member that is waiting for a quorum counts as live, because a restart would not help. */
+    /** Fails only if this member needs a restart. Waiting for a quorum is not a failure. */
     private @Nullable String checkSerializableRead() {
         return store.isOperational()
                 ? null

@@ -15,9 +15,7 @@ final class HealthService extends HealthGrpc.HealthImplBase {
 
     private final Set<String> services;
 
-    /**
-     * @param services the fully qualified names of the served services
-     */
+    /** Creates a health service for the given fully qualified gRPC service names. */
     HealthService(Set<String> services) {
         this.services = services;
     }
@@ -33,7 +31,7 @@ final class HealthService extends HealthGrpc.HealthImplBase {
         client.onCompleted();
     }
 
-    /** Keeps the stream open. The status never changes while the connection is up. */
+    /** Sends the status once and leaves the stream open, because the status never changes. */
     @Override
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> client) {
         client.onNext(

@@ -140,8 +140,8 @@ final class KvRequestConverter {
                     case UNRECOGNIZED -> throw EtcdError.INVALID_SORT.exception();
                 };
         return switch (request.getSortOrder()) {
-            // As in etcd, a sort target without an order sorts ascending, but only after the limit
-            // is applied.
+            // As in etcd, a request with a sort target but no sort order applies the limit first
+            // and then sorts ascending.
             case NONE -> new RangeSort(target, false, target != RangeSort.SortTarget.KEY);
             case ASCEND -> new RangeSort(target, false);
             case DESCEND -> new RangeSort(target, true);

@@ -11,9 +11,7 @@ import dev.kaptan.state.mvcc.CommandResult;
 import dev.kaptan.state.mvcc.KeyEvent;
 import dev.kaptan.state.mvcc.KeyValue;
 
-/**
- * Builds etcd's responses. Wraps keys and values without copying them, because they never change.
- */
+/** Builds etcd's KV responses. Keys and values are immutable, so they are not copied. */
 final class KvResponseFactory {
 
     private KvResponseFactory() {}

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** etcd's KV service: reads and writes of keys. */
 final class KvService extends KVGrpc.KVImplBase {
 
-    /** etcd's {@code --max-request-bytes}. */
+    /** The default of etcd's {@code --max-request-bytes}. */
     static final int MAX_REQUEST_BYTES = 3 * 1024 * 1024 / 2;
 
     private final StateStore store;
@@ -58,8 +58,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Starts single-key reads on the connection's thread to avoid a thread switch. Range reads get
-     * their own thread.
+     * Serves a read. A single-key read starts on the connection's thread to avoid a thread switch;
+     * a multi-key read gets its own thread.
      */
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
@@ -129,8 +129,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Submits a writing transaction to the log, or evaluates a read-only one on this thread, which
-     * may block.
+     * Submits a transaction to the replicated log if it writes. Otherwise evaluates it on this
+     * thread, which may block.
      */
     private CompletableFuture<TxnResponse> execute(TxnRequest request, KvOperation.Txn txn) {
         return txn.writes()
@@ -139,8 +139,8 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /**
-     * Writes with a small response start on the connection's thread and complete on the apply
-     * thread. All other requests get their own thread.
+     * Parses and executes a request. A write with a small response runs asynchronously, without a
+     * thread of its own. Every other request gets its own thread.
      */
     private <O extends KvOperation, T> void respond(
             StreamObserver<T> client, Supplier<O> parser, Function<O, CompletableFuture<T>> work) {

@@ -27,10 +27,7 @@ import java.util.random.RandomGenerator;
 /** etcd's Lease service. When a lease expires, its keys are deleted. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
-    /**
-     * etcd's TTL limits: the minimum must outlast an election, and the maximum must not overflow
-     * the clock.
-     */
+    /** The minimum lease TTL, as in etcd. It is long enough to outlast a leader election. */
     private static final long MIN_TTL_SECONDS = 2;
 
     private static final long MAX_TTL_SECONDS = 9_000_000_000L;
@@ -121,7 +118,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 .build();
     }
 
-    /** Responds with a TTL of 0, not an error, if the lease no longer exists. */
+    /** Renews a lease. If it no longer exists, responds with a TTL of 0, not an error. */
     private LeaseKeepAliveResponse keepAlive(long id) {
         var ttl = lessor.keepAlive(id);
         return LeaseKeepAliveResponse.newBuilder()

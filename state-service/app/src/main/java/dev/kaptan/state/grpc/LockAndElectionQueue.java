@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Semaphore;
 
 /**
- * The wait queue behind locks and elections: keys under a name, ordered by create revision. The
- * holder of the oldest key owns the lock or leads the election. Follows the recipe of etcd's {@code
- * concurrency} client package, so clients with their own implementation can join the same queue.
- * Every step is an ordinary request with the caller's permissions.
+ * The wait queue behind locks and elections. Each waiter creates a key under the lock's or
+ * election's name, and the owner of the oldest key holds the lock or leads.
+ *
+ * <p>The keys match those of etcd's {@code concurrency} client package, so its users can join the
+ * same queue. Every step is an ordinary request with the caller's permissions.
  */
 final class LockAndElectionQueue {
 
@@ -49,7 +50,10 @@ final class LockAndElectionQueue {
      */
     record QueueEntry(ByteString name, ByteString key, long created, long lease) {}
 
-    /** Adds an entry at the end of the queue, or returns the lease's existing entry. */
+    /**
+     * Adds an entry at the end of the queue. If the lease already has an entry, updates its value
+     * and returns it.
+     */
     QueueEntry join(ByteString name, long lease, ByteString value) {
         long id = lease == 0 ? grant() : lease;
         var key = prefix(name).concat(ByteString.copyFromUtf8(Long.toHexString(id)));
@@ -72,8 +76,9 @@ final class LockAndElectionQueue {
     }
 
     /**
-     * Blocks until the entry is first; returns null if the entry was deleted. A caller that cancels
-     * or fails leaves the queue. As in etcd, the caller must keep its lease alive while it waits.
+     * Blocks until the entry is first in the queue. Returns null if the entry was deleted. If the
+     * call is cancelled or fails, removes the entry. As in etcd, the client must keep its lease
+     * alive while it waits.
      */
     @Nullable ResponseHeader await(QueueEntry queueEntry) {
         var changes = new Semaphore(0);

@@ -30,8 +30,8 @@ import java.io.UncheckedIOException;
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     /**
-     * The etcd version reported to clients, which use it to detect features. From 3.5.13, they rely
-     * on a progress response following all earlier events.
+     * The etcd version reported to clients, which use it to detect features. For 3.5.13 and later,
+     * they assume that a watch's progress response never overtakes earlier events.
      */
     static final String VERSION = "3.5.30";
 
@@ -82,7 +82,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 });
     }
 
-    /** Hashes all replicated state, using the checksum of a snapshot. */
+    /** Returns a hash of all replicated state, which is the checksum of a snapshot. */
     @Override
     public void hash(HashRequest request, StreamObserver<HashResponse> client) {
         calls.respondBlocking(
@@ -97,7 +97,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 });
     }
 
-    /** Hashes the keys as of a revision. The hash must be equal on all members. */
+    /** Returns a hash of the keys at a revision. All members must return the same hash. */
     @Override
     public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
         calls.respondBlocking(

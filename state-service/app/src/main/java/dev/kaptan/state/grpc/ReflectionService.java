@@ -22,10 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/**
- * The gRPC reflection service. Describes the served services and their messages to clients such as
- * grpcurl.
- */
+/** The gRPC reflection service, which describes this server's API to clients such as grpcurl. */
 final class ReflectionService extends ServerReflectionGrpc.ServerReflectionImplBase {
 
     private final Executor executor;

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * A gRPC stream that handles requests one at a time. It reads the next request only while the
- * client reads responses, so a client that never reads fills only the transport buffers.
+ * A gRPC stream that handles requests one at a time. It reads the next request only when the client
+ * can accept a response, so a client that never reads cannot exhaust the heap.
  *
  * <p>Handlers may block, so they run outside the connection's thread.
  */
@@ -26,7 +26,7 @@ final class RequestResponseStream<Q, A> implements StreamObserver<Q> {
      */
     private final AtomicInteger open = new AtomicInteger(1);
 
-    /** True between a response and the next request. */
+    /** True after a response is sent, until the next request is asked for. */
     private final AtomicBoolean idle = new AtomicBoolean();
 
     RequestResponseStream(StreamObserver<A> client, Executor executor, Function<Q, A> handler) {

@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Implements etcd's {@code hasleader} option ({@code clientv3.WithRequireLeader}), which
- * kube-apiserver's watches and all keep-alives of etcd's Go client set. Rejects such calls while no
- * leader is known, and ends their streams after three consecutive checks without one. See etcd's
- * {@code server/etcdserver/api/v3rpc/interceptor.go}.
+ * Implements etcd's {@code hasleader} option ({@code clientv3.WithRequireLeader}). kube-apiserver
+ * sets it on watches, and etcd's Go client sets it on keep-alives. Such calls are rejected while no
+ * leader is known, and their streams are closed after three consecutive checks find no leader. See
+ * etcd's {@code server/etcdserver/api/v3rpc/interceptor.go}.
  */
 final class RequireLeaderInterceptor implements ServerInterceptor {
 
@@ -33,9 +33,7 @@ final class RequireLeaderInterceptor implements ServerInterceptor {
     private final Set<AbortableServerCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
     private int noLeaderCount;
 
-    /**
-     * @param leader the leader's id, 0 if none is known
-     */
+    /** Creates the interceptor. {@code leader} supplies the leader's ID, or 0 if none is known. */
     RequireLeaderInterceptor(LongSupplier leader) {
         this.leader = leader;
     }
@@ -60,7 +58,8 @@ final class RequireLeaderInterceptor implements ServerInterceptor {
     }
 
     /**
-     * Checks for a leader. Call from one thread once a second, which is etcd's election timeout.
+     * Closes the streams that require a leader if there has been none for too long. Call this from
+     * one thread once a second, which is etcd's election timeout.
      */
     void check() {
         noLeaderCount = leader.getAsLong() == 0 ? noLeaderCount + 1 : 0;

@@ -33,15 +33,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * The watches of one client stream. All work happens in {@link #processOnce}, which never runs
- * concurrently. It writes while the transport is ready and resumes when it becomes ready again. A
- * slow client therefore costs one cursor per watch and delays no other client.
+ * Serves the watches of one gRPC stream. All work happens in {@link #processOnce}, which never runs
+ * concurrently and sends only while the transport is ready. Events are not buffered, so a slow
+ * client costs one history position per watch and delays no other client.
  */
 final class ServerWatchStream implements StreamObserver<WatchRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerWatchStream.class);
 
-    /** The watch ID that means all watches of the stream in a progress response. */
+    /** The watch ID of a progress response that applies to all watches of the stream. */
     private static final long ALL_WATCHES = -1;
 
     /** The watch ID reported for a rejected watch. */
@@ -62,7 +62,7 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
     private volatile boolean progressDue;
     private volatile int slowWatches;
 
-    /** The remaining fields are accessed only by the processing loop. */
+    /** The watches by ID. Only {@link #processOnce} accesses this and the following fields. */
     private final Map<Long, ActiveWatch> byId = new LinkedHashMap<>();
 
     private final Map<RangeWatch, ActiveWatch> active = new LinkedHashMap<>();
@@ -115,10 +115,7 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         signal();
     }
 
-    /**
-     * Schedules a progress notification for the watches that requested them and were idle during
-     * the last interval.
-     */
+    /** Schedules a progress notification for each idle watch that set {@code progress_notify}. */
     void scheduleProgress() {
         progressDue = true;
         signal();
@@ -174,8 +171,8 @@ final class ServerWatchStream implements StreamObserver<WatchRequest> {
         if (!tryCatchUp()) {
             return;
         }
-        // Advance readUpTo before creating watches, so that new watches report an up-to-date
-        // revision.
+        // Catch up with the store's revision before creating watches, so that their responses
+        // report an up-to-date revision.
         collectPendingReads();
         handleRequests();
         collectPendingReads();

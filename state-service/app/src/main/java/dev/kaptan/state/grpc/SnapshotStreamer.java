@@ -30,7 +30,7 @@ final class SnapshotStreamer {
     /** Released whenever the client becomes ready or disconnects. */
     private final Semaphore changes = new Semaphore(0);
 
-    /** Must be called on the thread that received the call. */
+    /** Creates a streamer. Must be called on the thread that received the gRPC call. */
     SnapshotStreamer(ServerCallStreamObserver<SnapshotResponse> client) {
         this.client = client;
         client.setOnReadyHandler(changes::release);

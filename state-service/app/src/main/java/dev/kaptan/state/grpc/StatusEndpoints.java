@@ -61,8 +61,8 @@ final class StatusEndpoints implements EndpointHandler {
     }
 
     /**
-     * Checks alarms, then the leader, then a read, as etcd does. Returns the failure reason, or
-     * null if healthy.
+     * Returns why this member is unhealthy, or null if it is healthy. As etcd does, checks the
+     * alarms, then the leader, then a read.
      */
     private @Nullable String unhealthyReason(EndpointRequest endpointRequest) {
         var excluded = endpointRequest.parameterValues("exclude");

@@ -4,7 +4,10 @@ import dev.kaptan.etcd.api.StatusResponse;
 import dev.kaptan.state.mvcc.Alarms;
 import dev.kaptan.state.store.StateStore;
 
-/** Builds a member's status response. Sizes refer to the heap, which holds all data. */
+/**
+ * Builds a member's status response. The database sizes in it are heap sizes, because all data is
+ * in memory.
+ */
 final class StatusResponseFactory {
 
     private final StateStore store;

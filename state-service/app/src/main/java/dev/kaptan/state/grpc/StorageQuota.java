@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Limits the size of the store. As in etcd, the first request over the limit raises a cluster-wide
- * alarm, and all members reject further additions until a client disarms it.
+ * Limits the size of the store. As in etcd, the first request over the limit raises the NOSPACE
+ * alarm. All members then reject writes that add data until a client disarms it.
  */
 final class StorageQuota {
 
@@ -32,8 +32,8 @@ final class StorageQuota {
     }
 
     /**
-     * Checks that a request fits the quota. Otherwise raises the NOSPACE alarm and reports etcd's
-     * no-space error, thrown or through the future.
+     * Checks that a request fits the quota. If not, raises the NOSPACE alarm and fails the future
+     * with etcd's no-space error, or throws that error if the alarm is already active.
      */
     CompletableFuture<?> admit(long requestBytes) {
         var size = store.local().size();

@@ -15,7 +15,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Base64;
 
-/** Issues auth tokens and replicates them to all members through the log. */
+/** Issues auth tokens and distributes them to all members through the replicated log. */
 final class TokenIssuer {
 
     private static final int TOKEN_BYTES = 24;
@@ -49,10 +49,7 @@ final class TokenIssuer {
         };
     }
 
-    /**
-     * Verifies the password and issues a token. Verification uses a CPU core for a noticeable
-     * fraction of a second.
-     */
+    /** Verifies the password and issues a token. The bcrypt check is CPU-intensive. */
     String issue(String user, String password) {
         while (true) {
             var auth = store.read().auth();
@@ -66,7 +63,7 @@ final class TokenIssuer {
                         new StoreCommand.IssueToken(user, token, auth.revision(), clock.millis()));
                 return token;
             } catch (RequestRejectedException rejectedException) {
-                // The auth state changed concurrently, so verify the password again.
+                // Retry only if users or roles changed after the password was verified.
                 if (rejectedException.authRejection() != AuthError.OLD_REVISION) {
                     throw rejectedException;
                 }

@@ -6,8 +6,8 @@ import dev.kaptan.etcd.api.TxnResponse;
 import dev.kaptan.state.mvcc.CommandResult;
 
 /**
- * Builds a transaction's response. As in etcd, nested headers carry only the revision that the
- * operation saw, which increases at the first write.
+ * Builds a transaction's response. As in etcd, the header of each nested response holds only a
+ * revision: the old one before the transaction's first write, and the new one after it.
  */
 final class TxnResponseBuilder {
 

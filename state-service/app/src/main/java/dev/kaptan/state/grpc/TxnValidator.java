@@ -14,7 +14,7 @@ import java.util.Set;
 /** Enforces etcd's transaction rules: a limited number of operations, and no key modified twice. */
 final class TxnValidator {
 
-    /** etcd's {@code --max-txn-ops}. */
+    /** The default of etcd's {@code --max-txn-ops}. */
     static final int MAX_OPERATIONS = 128;
 
     /** The keys that a list of operations changes. */
@@ -22,7 +22,10 @@ final class TxnValidator {
 
     private TxnValidator() {}
 
-    /** Validates in etcd's order (api/v3rpc/key.go), so that the same error is reported first. */
+    /**
+     * Validates a transaction. The checks run in the same order as in etcd (api/v3rpc/key.go), so a
+     * request with several faults gets the same error.
+     */
     static void check(TxnRequest request) {
         checkShape(request, MAX_OPERATIONS);
         changes(request.getSuccessList());

@@ -8,12 +8,12 @@ import java.util.List;
 /** Splits watch events into responses that fit a client's default message size limit. */
 final class WatchFragmenter {
 
-    /** The maximum request size plus overhead, as in etcd. */
+    /** The maximum fragment size: the request size limit plus gRPC overhead, as in etcd. */
     static final int MAX_FRAGMENT_BYTES = KvService.MAX_REQUEST_BYTES + 512 * 1024;
 
     private WatchFragmenter() {}
 
-    /** Splits the events. Each fragment has at least one event, regardless of its size. */
+    /** Splits events into fragments. An oversized event gets a fragment of its own. */
     static List<List<Event>> split(List<Event> events) {
         var pieces = new ArrayList<List<Event>>();
         int begin = 0;

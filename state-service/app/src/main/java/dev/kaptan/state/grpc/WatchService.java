@@ -55,7 +55,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         return new WatchStats(streams.size(), slow, events.sum());
     }
 
-    /** Triggers progress notifications. Call at etcd's interval of ten minutes. */
+    /** Schedules progress notifications on all streams. Called once per progress interval. */
     void reportProgress() {
         streams.forEach(ServerWatchStream::scheduleProgress);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The options of a watch request.
  *
- * @param fragments whether the client reassembles revisions that are split into fragments
- * @param startRevision 0 to start with the next revision
+ * @param startRevision the first revision to deliver, or 0 for the next one
+ * @param fragments whether a large revision may be split across several responses
  */
 record WatchSpec(
         KeyRange range,

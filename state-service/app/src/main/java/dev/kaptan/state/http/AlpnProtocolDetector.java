@@ -10,8 +10,8 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.concurrent.Executor;
 
 /**
- * Detects HTTP/2 by the protocol that client and server have negotiated (ALPN, RFC 7301). {@link
- * SslHandler} closes the connection if the handshake fails or takes too long.
+ * Detects HTTP/2 on a TLS connection through ALPN (RFC 7301). {@link SslHandler} closes the
+ * connection if the handshake fails or times out.
  */
 final class AlpnProtocolDetector extends ChannelInboundHandlerAdapter {
 

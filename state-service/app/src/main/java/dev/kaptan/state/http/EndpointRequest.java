@@ -17,7 +17,7 @@ public record EndpointRequest(String method, String path, Map<String, List<Strin
 
     private static final int MAX_PARAMETERS = 32;
 
-    /** Throws {@link IllegalArgumentException} if the target is badly escaped. */
+    /** Parses a request target. Throws {@link IllegalArgumentException} for invalid escapes. */
     static EndpointRequest of(String method, String target) {
         var decoder = new QueryStringDecoder(target, UTF_8, true, MAX_PARAMETERS);
         return new EndpointRequest(method, decoder.path(), decoder.parameters());

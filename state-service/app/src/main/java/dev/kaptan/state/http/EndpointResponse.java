@@ -31,7 +31,7 @@ public record EndpointResponse(int status, String type, String content) {
         return new EndpointResponse(status, TEXT, line + "\n");
     }
 
-    /** Returns the response for a path that supports only GET. */
+    /** Returns the 405 response for a path that supports only GET. */
     public static EndpointResponse methodNotAllowed() {
         return METHOD_NOT_ALLOWED;
     }

@@ -13,8 +13,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 
 /**
- * Serves HTTP/2 requests that are not gRPC. Curl and Prometheus use HTTP/2 when TLS offers it, and
- * gRPC clients may also offer HTTP/1.1, so the content type is the first reliable difference.
+ * Serves HTTP/2 requests whose content type is not gRPC. The protocol alone does not identify gRPC
+ * clients, because curl and Prometheus also use HTTP/2 over TLS.
  */
 final class Http2RequestListener extends Http2FrameListenerDecorator {
 
@@ -67,7 +67,8 @@ final class Http2RequestListener extends Http2FrameListenerDecorator {
     }
 
     /**
-     * Returns whether gRPC should handle the headers. This includes trailers and malformed headers.
+     * Returns true for a gRPC request, and for trailers and malformed headers, which gRPC also
+     * handles.
      */
     private static boolean isGrpc(Http2Headers headers) {
         var type = headers.get(HttpHeaderNames.CONTENT_TYPE);

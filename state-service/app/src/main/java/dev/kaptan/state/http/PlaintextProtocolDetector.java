@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PlaintextProtocolDetector extends ByteToMessageDecoder {
 
-    /** The same as Netty's TLS handshake timeout. */
+    /** How long a new connection may stay silent; equal to Netty's TLS handshake timeout. */
     static final long TIMEOUT_SECONDS = 10;
 
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
@@ -63,8 +63,8 @@ final class PlaintextProtocolDetector extends ByteToMessageDecoder {
     }
 
     /**
-     * Checks the first byte, so that other protocols, such as TLS, are rejected without waiting for
-     * a request line.
+     * Returns whether an HTTP method can start with this byte. This rejects other protocols, such
+     * as TLS, without waiting for a whole request line.
      */
     private static boolean canStartHttpMethod(byte first) {
         return first >= 'A' && first <= 'Z';

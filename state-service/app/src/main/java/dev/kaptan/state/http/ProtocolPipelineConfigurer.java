@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSession;
  * Adds the handlers for gRPC or for HTTP/1.1 to a connection's pipeline, once its protocol is
  * known.
  *
- * @param grpc unused if the connection speaks HTTP/1.1
+ * @param grpc the HTTP/2 handler; unused if the connection speaks HTTP/1.1
  */
 record ProtocolPipelineConfigurer(
         GrpcHttp2ConnectionHandler grpc, EndpointExecutor endpointExecutor) {
@@ -26,8 +26,8 @@ record ProtocolPipelineConfigurer(
     static final int MAX_BODY_BYTES = 4096;
 
     /**
-     * Completes negotiation as grpc-netty's own negotiators do, but installs a frame listener ahead
-     * of gRPC's.
+     * Installs gRPC's HTTP/2 handler as grpc-netty does, plus a frame listener that intercepts
+     * non-gRPC requests.
      */
     void configureHttp2(ChannelHandlerContext context, @Nullable SSLSession session) {
         context.pipeline().addAfter(context.name(), null, grpc);

@@ -22,9 +22,10 @@ public final class SharedPortProtocolNegotiator
     private final EndpointExecutor endpointExecutor;
 
     /**
-     * @param tls null for plaintext
-     * @param executor runs work that must not block the event loop: HTTP endpoints and TLS
-     *     handshake computations
+     * Creates a negotiator.
+     *
+     * @param tls the server's TLS context, or null for plaintext
+     * @param executor runs HTTP endpoints and TLS handshake tasks outside the event loop
      */
     public SharedPortProtocolNegotiator(
             @Nullable SslContext tls, EndpointHandler endpointHandler, Executor executor) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Forwards keep-alive and time-to-live requests to the leader, because only the leader knows the
- * deadlines.
+ * Forwards keep-alive and time-to-live requests to the leader, because only the leader knows when
+ * leases expire.
  */
 public final class ForwardingLeaseTracker implements LeaseTracker {
 
@@ -46,7 +46,7 @@ public final class ForwardingLeaseTracker implements LeaseTracker {
         return local.count();
     }
 
-    /** Handles, on the leader, a request forwarded by another member. */
+    /** Handles a lease request that another member forwarded to this leader. */
     public static byte[] handleRequest(Lessor lessor, byte[] request) {
         var in = new BytesReader(request);
         int kind = in.tag();
@@ -64,7 +64,8 @@ public final class ForwardingLeaseTracker implements LeaseTracker {
     }
 
     /**
-     * Sends a lease request to the leader. Throws {@link ReplicatedLogException} if there is none.
+     * Sends a lease request to the leader, or throws {@link ReplicatedLogException} if no leader is
+     * known.
      */
     private @Nullable Long forward(int kind, long id) {
         var request = new BytesWriter(16);

@@ -27,8 +27,10 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
     private record LeaseDeadline(long nanos, long id) {}
 
     /**
-     * @param expired true once the lease was reported as expired. Its revocation may already be in
-     *     the log, so it can no longer be kept alive
+     * A lease and its deadline.
+     *
+     * @param expired whether the lease was reported as expired. It can then no longer be renewed,
+     *     because its revocation may already be in the log.
      */
     private record TrackedLease(long ttlSeconds, long deadline, boolean expired) {}
 
@@ -37,20 +39,18 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
     private final Map<Long, TrackedLease> leases = new HashMap<>();
 
     /**
-     * The leader's expiry queue, with one entry per lease. A renewal does not update the entry; the
-     * lease is requeued when the old deadline passes.
+     * The leases' deadlines, earliest first; used only by the leader. A renewal leaves the old
+     * deadline queued, and the lease is requeued when that deadline passes.
      */
     private final PriorityQueue<LeaseDeadline> deadlines =
             new PriorityQueue<>((one, other) -> Long.compare(one.nanos - other.nanos, 0));
 
     private @Nullable MvccStore currentStore;
 
-    /** Guarded by the lock. Only the leader expires leases. */
+    /** Whether this member is the leader, which alone expires leases. Guarded by the lock. */
     private boolean leading = true;
 
-    /**
-     * @param nanoClock a clock like {@link System#nanoTime}
-     */
+    /** Creates a lessor with a monotonic clock such as {@link System#nanoTime}. */
     public Lessor(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
@@ -130,7 +130,6 @@ public final class Lessor implements StoreStateMachine.ApplyListener, LeaseTrack
         return locked(leases::size);
     }
 
-    /** Returns the number of queued deadlines. */
     int deadlineCount() {
         return locked(deadlines::size);
     }

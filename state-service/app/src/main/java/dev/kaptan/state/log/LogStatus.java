@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The status of this member's log.
+ * The status of this member's replicated log.
  *
  * @param self this member
- * @param leader the leader's id, 0 if none is known
- * @param term Raft's term (Raft section 5.1)
- * @param appliedIndex the last entry that the state machine has applied
+ * @param leader the leader's ID, or 0 if none is known
+ * @param term the current Raft term
+ * @param appliedIndex the index of the last entry that the state machine has applied
  */
 public record LogStatus(
         long clusterId,
@@ -31,9 +31,9 @@ public record LogStatus(
     /**
      * A cluster member.
      *
-     * @param id never 0 and never reused
-     * @param name null until the member first starts
-     * @param peerUrl the URL for its peers
+     * @param id the member ID, which is never 0 and never reused
+     * @param name the member's name, or null until it first starts
+     * @param peerUrl the URL at which other members reach it
      * @param clientUrls the URLs for clients; empty until the member has started
      * @param learner whether it is a non-voting member
      */

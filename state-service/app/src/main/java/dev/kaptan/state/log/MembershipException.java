@@ -7,9 +7,9 @@ public final class MembershipException extends RuntimeException {
 
     /** The cause of the rejection. Each has a corresponding etcd error. */
     public enum Reason {
-        /** No member has that id. */
+        /** No member has the given ID. */
         NOT_FOUND,
-        /** Another member has that peer URL. */
+        /** Another member already has the given peer URL. */
         PEER_URL_EXISTS,
         /** The peer URL is not of the form {@code http(s)://host:port}. */
         BAD_PEER_URL,
@@ -25,11 +25,13 @@ public final class MembershipException extends RuntimeException {
         NOT_LEADER,
         /** Leadership can be transferred only to a started voting member. */
         BAD_TRANSFEREE,
-        /** The other member did not take over in time; the leader is unknown. */
+        /** The target member did not become leader in time; the current leader is unknown. */
         TRANSFER_TIMED_OUT,
-        /** Another change is in progress, or the members disagree for another reason. */
+        /** Another change is in progress, or Raft failed to commit the new configuration. */
         BUSY,
-        /** The log does not support the operation; the message suggests an alternative. */
+        /**
+         * The storage engine does not support the operation; the message suggests an alternative.
+         */
         UNSUPPORTED
     }
 

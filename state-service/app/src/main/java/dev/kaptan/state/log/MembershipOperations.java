@@ -2,9 +2,9 @@ package dev.kaptan.state.log;
 
 /**
  * Changes the cluster membership. Any member accepts a change and forwards it to the leader, which
- * applies one at a time. A completed change is visible in this member's status. All methods throw
- * {@link MembershipException} if the change is not allowed and {@link ReplicatedLogException} if
- * there is no leader.
+ * applies changes one at a time. When a method returns, this member's status shows the change. All
+ * methods throw {@link MembershipException} if the change is not allowed and {@link
+ * ReplicatedLogException} if there is no leader.
  */
 public interface MembershipOperations {
 
@@ -28,12 +28,12 @@ public interface MembershipOperations {
     void updatePeerUrl(long id, String peerUrl);
 
     /**
-     * Transfers leadership to a voting member and blocks until it is the leader. Only the leader
-     * accepts this call.
+     * Transfers leadership to the given voting member and blocks until it has taken over. Only the
+     * current leader accepts this call.
      */
     void transferLeadership(long id);
 
-    /** Returns the membership of a log that always has a single member. */
+    /** Returns an implementation that rejects every membership change. */
     static MembershipOperations fixed() {
         return FixedMembership.INSTANCE;
     }

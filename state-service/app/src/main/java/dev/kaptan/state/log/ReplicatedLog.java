@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * An ordered, durable sequence of entries on which all members agree. Once {@link #append} returns,
- * the entry survives the loss of a minority of members and a simultaneous crash of all.
+ * the entry survives even if all members crash at once or a minority is lost for good.
  *
  * <p>Every implementation must pass {@code ReplicatedLogContract}.
  *
@@ -21,17 +21,16 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     R append(byte[] entry);
 
     /**
-     * Like {@link #append}, but returns immediately. The future may complete on the apply thread,
-     * so its continuations must be fast and must not block. Errors detected up front may be thrown
-     * directly.
-     *
-     * @return a future that fails with {@link ReplicatedLogException}
+     * Like {@link #append}, but returns a future immediately. The future may complete on the thread
+     * that applies entries, so its callbacks must be fast and must not block. This method may also
+     * throw {@link ReplicatedLogException} instead of failing the future.
      */
     CompletableFuture<R> submit(byte[] entry);
 
     /**
-     * Like {@link #append}, but only on the leader. Used for decisions based on leader-only state.
-     * Throws {@link ReplicatedLogException} with NO_LEADER on other members.
+     * Like {@link #append}, but throws {@link ReplicatedLogException} with NO_LEADER unless this
+     * member is the leader. Use it for decisions that only the leader can make, such as expiring a
+     * lease.
      */
     default R appendAsLeader(byte[] entry) {
         if (!status().isLeader()) {
@@ -41,14 +40,14 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     }
 
     /**
-     * Queries non-replicated state on the leader, which confirms its leadership before it responds.
-     * Throws {@link ReplicatedLogException} if there is no leader.
+     * Queries state that only the leader holds, such as lease deadlines. The leader confirms its
+     * leadership before it responds. Throws {@link ReplicatedLogException} if there is no leader.
      */
     byte[] queryLeader(byte[] request);
 
     /**
-     * Blocks until this member's state machine has applied every entry that any member acknowledged
-     * before the call. Throws {@link ReplicatedLogException} if no quorum confirms this.
+     * Blocks until this member has applied every entry that any member acknowledged before the
+     * call. Throws {@link ReplicatedLogException} if no quorum is reachable.
      */
     void barrier();
 
@@ -71,7 +70,7 @@ public interface ReplicatedLog<R> extends AutoCloseable {
         return status().leader();
     }
 
-    /** Returns false once the log cannot accept entries until it is reopened. */
+    /** Returns false if the log has failed or stopped and must be reopened to accept entries. */
     boolean isOperational();
 
     /**
@@ -92,8 +91,8 @@ public interface ReplicatedLog<R> extends AutoCloseable {
     long term();
 
     /**
-     * Returns whether no other member can acknowledge entries, so that {@link #barrier} returns
-     * immediately.
+     * Returns whether this is the only member, in which case {@link #barrier} need not contact any
+     * peer.
      */
     boolean isSingleMember();
 

@@ -5,8 +5,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The state machine that the log drives. The same entries in the same order produce the same state
- * on every member. Unless a method says otherwise, one thread at a time calls it.
+ * The state machine to which the replicated log applies its entries. The same entries in the same
+ * order produce the same state on every member. Methods are called by one thread at a time unless
+ * stated otherwise.
  *
  * @param <R> the result of applying an entry
  */
@@ -14,7 +15,10 @@ public interface ReplicatedStateMachine<R> {
 
     R apply(byte[] entry);
 
-    /** Captures the current state so that it can be written while later entries are applied. */
+    /**
+     * Captures the current state, so that a snapshot of it can be written while later entries are
+     * applied.
+     */
     FrozenState freeze();
 
     /** Replaces the state with that of a snapshot. */
@@ -26,12 +30,12 @@ public interface ReplicatedStateMachine<R> {
      */
     default void onLeadershipChange(boolean leads) {}
 
-    /** Handles a query about leader-only state. Called on any thread. */
+    /** Answers a {@link ReplicatedLog#queryLeader} request. Called on any thread. */
     default byte[] query(byte[] request) {
         throw new UnsupportedOperationException("this state machine does not support queries");
     }
 
-    /** An immutable copy of the state that any thread can write. */
+    /** An immutable copy of the state that any thread can serialize. */
     interface FrozenState {
         void writeTo(OutputStream target) throws IOException;
     }

@@ -4,7 +4,7 @@ import dev.kaptan.state.auth.AuthCodec;
 import dev.kaptan.state.codec.BytesReader;
 import dev.kaptan.state.codec.BytesWriter;
 
-/** Encodes the users, roles and alarms of a state for snapshots and database tables. */
+/** Encodes the store's users, roles and alarms for snapshots and database tables. */
 final class AdminStateCodec {
 
     private static final Alarms.AlarmKind[] KINDS = Alarms.AlarmKind.values();

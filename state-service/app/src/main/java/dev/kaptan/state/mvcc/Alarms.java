@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The active alarms of all members; immutable. */
+/** The immutable set of active alarms of all members. */
 public record Alarms(Set<Alarm> active) {
 
     static final Alarms NONE = new Alarms(Set.of());

@@ -63,7 +63,8 @@ public final class CommandAuthorizer {
             case KvOperation operation -> checkOperation(operation);
             case StoreCommand.LeaseRevoke(long id) -> checkLeaseKeys(id);
             case StoreCommand.ChangeAuth change -> permissionChecker.checkAdmin();
-            // As in etcd, these commands are authorized in the gRPC services instead.
+            // As in etcd, the gRPC services authorize the next four commands, so they need no check
+            // here.
             case StoreCommand.Compact compact -> {}
             case StoreCommand.LeaseGrant grant -> {}
             case StoreCommand.SetAlarm alarm -> {}
@@ -97,7 +98,7 @@ public final class CommandAuthorizer {
         }
     }
 
-    /** Revoking or reusing a lease requires write access to all of its keys. */
+    /** Requires write access to every key of a lease. Needed to revoke it or attach a key to it. */
     private void checkLeaseKeys(long lease) {
         if (lease != 0) {
             MvccState.attachmentsOf(lease)

@@ -16,12 +16,12 @@ public sealed interface CommandResult {
     record Range(List<KeyValue> entries, long count, boolean more) implements CommandResult {}
 
     /**
-     * {@code previous} is the replaced value; null if there was none or the request did not ask for
-     * it.
+     * The result of a put. {@code previous} is the replaced key-value, or null if the key was new
+     * or the request did not set {@code prev_kv}.
      */
     record Put(@Nullable KeyValue previous) implements CommandResult {}
 
-    /** {@code previous} is empty if the request did not ask for it. */
+    /** The result of a delete. {@code previous} is empty unless the request set {@code prev_kv}. */
     record Delete(long deleted, List<KeyValue> previous) implements CommandResult {}
 
     record Txn(boolean succeeded, List<CommandResult> results) implements CommandResult {}
@@ -40,8 +40,8 @@ public sealed interface CommandResult {
     record TokenIssued() implements CommandResult {}
 
     /**
-     * The placeholder result of a command that another PostgreSQL-backed instance executed and
-     * broadcast.
+     * The placeholder result of a command that another instance executed. Only the PostgreSQL
+     * engine uses it.
      */
     record Announced() implements CommandResult {}
 }

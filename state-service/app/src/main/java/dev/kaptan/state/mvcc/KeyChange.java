@@ -1,7 +1,7 @@
 package dev.kaptan.state.mvcc;
 
 /**
- * A transaction's change to one key, in the form stored outside the heap.
+ * One put or deletion of a key, in the form in which it is persisted.
  *
  * @param entry the key-value after a put; for a deletion, only the key and mod revision are
  *     meaningful

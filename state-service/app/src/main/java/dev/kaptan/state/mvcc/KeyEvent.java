@@ -5,10 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A change to one key, as delivered to watchers. */
 public sealed interface KeyEvent {
 
-    /**
-     * Returns the changed key-value. For a deletion it holds the key, with the deletion's revision
-     * as mod revision.
-     */
+    /** Returns the changed key-value. For a deletion, only the key and mod revision are set. */
     KeyValue entry();
 
     /**

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * Keys from {@code start} (inclusive) to {@code end} (exclusive; null: no end), compared as
- * unsigned bytes.
+ * The keys from {@code start} (inclusive) to {@code end} (exclusive), compared as unsigned bytes. A
+ * null {@code end} means no upper bound.
  */
 public record KeyRange(byte[] start, byte @Nullable [] end) {
     static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;

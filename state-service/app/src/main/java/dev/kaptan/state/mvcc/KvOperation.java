@@ -15,7 +15,7 @@ public sealed interface KvOperation {
         return false;
     }
 
-    /** Returns whether the response contains no more keys than the request names. */
+    /** Returns whether the response is known to be small, unlike a read of a whole range. */
     boolean hasSmallResponse();
 
     /**

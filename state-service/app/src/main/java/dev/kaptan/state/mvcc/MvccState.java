@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
  *
  * @param head the latest revision
  * @param leases all leases by ID
- * @param attachments keys indexed by lease ID followed by the key
+ * @param attachments the keys that are attached to leases, sorted by lease ID and then by key
  * @param auth users and roles
  * @param alarms the active alarms
  */
@@ -37,7 +37,7 @@ record MvccState(
         return new MvccState(head, leases, attachments, auth, changed);
     }
 
-    /** A lease as granted. Its expiry is tracked outside the store. */
+    /** A lease's ID and granted TTL. Its expiry is tracked outside the store. */
     record Lease(long id, long ttlSeconds) {}
 
     static byte[] leaseKey(long id) {

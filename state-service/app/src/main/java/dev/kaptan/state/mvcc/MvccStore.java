@@ -25,10 +25,7 @@ public final class MvccStore {
      */
     public record HeapSize(long live, long superseded) {}
 
-    /**
-     * Creates an empty store. As in etcd, its revision is 1, and a compacted revision of 0 means
-     * "never compacted".
-     */
+    /** Creates an empty store. As in etcd, its revision is 1 and its compacted revision is 0. */
     public MvccStore() {
         this(
                 new RevisionHistory(
@@ -88,8 +85,8 @@ public final class MvccStore {
     }
 
     /**
-     * Returns a store with the same keys and leases, its revision increased by {@code by} and all
-     * earlier revisions compacted.
+     * Returns a store with the same keys and leases whose revision is {@code by} higher. All
+     * earlier revisions count as compacted.
      */
     public MvccStore withRevisionBump(long by) {
         var head = new Revision(revision() + by, state.head().keys(), List.of());
@@ -110,14 +107,12 @@ public final class MvccStore {
         return result;
     }
 
-    /** Starts a new set of staged changes on the current state. */
+    /** Returns an empty set of changes, which stay invisible until {@link #publish}. */
     public StagedChanges plan() {
         return new StagedChanges(state, history);
     }
 
-    /**
-     * Makes staged changes visible. Nothing else may have been published since they were started.
-     */
+    /** Makes staged changes visible. The store must not have changed since {@link #plan}. */
     public void publish(StagedChanges stagedChanges) {
         if (stagedChanges.base() != state) {
             throw new IllegalStateException("the store has changed since the changes were staged");

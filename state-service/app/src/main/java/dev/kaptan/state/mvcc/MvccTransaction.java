@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The uncommitted writes of one revision. They are visible to each other but not to readers. */
+/**
+ * The uncommitted writes of one revision. Only later operations of the same transaction see them.
+ */
 final class MvccTransaction {
 
     private final MvccState base;
@@ -141,7 +143,8 @@ final class MvccTransaction {
     }
 
     private CommandResult.Txn txn(KvOperation.Txn txn) {
-        // Nested comparisons also see the state from before the transaction (etcd: compareToPath).
+        // As in etcd (compareToPath), even nested comparisons use the state from before the
+        // transaction.
         boolean succeeded = txn.conditionsMatch(base.head().keys());
         var results = new ArrayList<CommandResult>();
         for (var operation : succeeded ? txn.success() : txn.failure()) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a key range at one revision. In key order, the cost is proportional to the size of the
- * result.
+ * Reads a key range at one revision. A read in key order takes time proportional to the number of
+ * keys returned.
  */
 final class RangeReader {
 

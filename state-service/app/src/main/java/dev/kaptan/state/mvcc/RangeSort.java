@@ -6,15 +6,15 @@ import java.util.Comparator;
 /**
  * The sort order of a range read.
  *
- * @param afterLimit whether to read limit + 1 keys in key order and sort only those, as etcd does
- *     for a sort target without an order
+ * @param afterLimit whether to read limit + 1 keys in key order first and sort only those. etcd
+ *     does this if a request has a sort target but no sort order.
  */
 public record RangeSort(SortTarget target, boolean descending, boolean afterLimit) {
 
     /** Ascending key order, which is the stored order. */
     public static final RangeSort NONE = new RangeSort(SortTarget.KEY, false);
 
-    /** Sorts all keys before applying the limit. */
+    /** Creates a sort order that sorts all keys before the limit is applied. */
     public RangeSort(SortTarget target, boolean descending) {
         this(target, descending, false);
     }

@@ -52,8 +52,8 @@ public final class ReadView {
     }
 
     /**
-     * Returns a CRC-32C of all keys at a revision. Fails in the same cases as a read at that
-     * revision.
+     * Returns a CRC-32C of all keys at a revision. Throws {@link RequestRejectedException} for a
+     * compacted or future revision.
      */
     public int hash(long revision) {
         return KeyValueChecksum.of(keysAt(revision));

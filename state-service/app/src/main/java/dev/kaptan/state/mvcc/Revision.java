@@ -4,7 +4,7 @@ import dev.kaptan.helpers.collection.OrderStatisticTree;
 
 import java.util.List;
 
-/** One store revision: the events of a write and all keys after it. */
+/** One store revision: the events of the write that created it, and the resulting keys. */
 record Revision(long number, OrderStatisticTree<byte[], KeyValue> keys, List<KeyEvent> events) {
 
     /** Returns this revision without the previous values in its events. */

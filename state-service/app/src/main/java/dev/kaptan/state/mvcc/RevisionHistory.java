@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Holds every revision since the last compaction, without gaps. Supports one writer and any number
- * of readers: a revision is stored in its slot before {@code last} is advanced.
+ * Holds every revision since the last compaction, without gaps. Safe for one writer and any number
+ * of readers, because a revision is stored before {@code last} makes it visible.
  */
 final class RevisionHistory implements RevisionSource {
 
-    /** {@code slots[n - base]} is revision n. */
+    /** The retained revisions. Revision n is at {@code slots[n - base]}. */
     private record RevisionWindow(long base, Revision[] slots) {}
 
     private volatile RevisionWindow window;
@@ -31,10 +31,7 @@ final class RevisionHistory implements RevisionSource {
         return last;
     }
 
-    /**
-     * Returns the approximate heap bytes retained only by the history. The first revision holds no
-     * previous values.
-     */
+    /** Returns the approximate heap bytes retained only by old revisions. */
     long heapBytes() {
         return heapBytes;
     }
@@ -50,8 +47,8 @@ final class RevisionHistory implements RevisionSource {
     }
 
     /**
-     * Returns all retained revisions up to a published one. Throws {@link RequestRejectedException}
-     * if that revision has since been compacted.
+     * Returns the retained revisions up to {@code number}, which must already exist. Throws {@link
+     * RequestRejectedException} if that revision has been compacted.
      */
     List<Revision> upTo(long number) {
         var seen = window;
@@ -72,8 +69,8 @@ final class RevisionHistory implements RevisionSource {
     }
 
     /**
-     * Discards the revisions below {@code number} and the previous values in that revision's
-     * events.
+     * Discards the revisions below {@code number}. The events of revision {@code number} lose their
+     * previous values.
      */
     void compact(long number) {
         int dropped = Math.toIntExact(number - window.base);

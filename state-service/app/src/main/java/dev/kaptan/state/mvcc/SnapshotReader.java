@@ -25,7 +25,7 @@ public final class SnapshotReader {
         in = new DataInputStream(checked);
     }
 
-    /** Reads from a buffered stream. */
+    /** Reads a snapshot and returns the restored store. The caller buffers the stream. */
     public static MvccStore read(InputStream source) throws IOException {
         return new SnapshotReader(source).store();
     }

@@ -49,7 +49,7 @@ public final class StagedChanges implements RevisionSource {
         }
     }
 
-    /** Replays the next revision as another member produced it. */
+    /** Stages the next revision from key changes that another member committed. */
     public void replay(List<KeyChange> changes) {
         var transaction = new MvccTransaction(state, this);
         changes.forEach(transaction::replay);
@@ -70,7 +70,7 @@ public final class StagedChanges implements RevisionSource {
         commit(transaction);
     }
 
-    /** Replays a compaction. Has no effect if a later revision is already compacted. */
+    /** Replays a compaction. Has no effect if the store is already compacted further. */
     public void replayCompaction(long revision) {
         compacted = Math.max(compacted, revision);
     }
@@ -108,7 +108,7 @@ public final class StagedChanges implements RevisionSource {
         return List.copyOf(leaseChanges);
     }
 
-    /** Returns whether publishing would change nothing. */
+    /** Returns whether no changes are staged. */
     public boolean isEmpty() {
         return state == base && compacted == history.first();
     }

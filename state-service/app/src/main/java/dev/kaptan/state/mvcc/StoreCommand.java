@@ -16,7 +16,7 @@ public sealed interface StoreCommand
                 StoreCommand.IssueToken,
                 StoreCommand.WithCaller {
 
-    /** Returns the command without its caller. */
+    /** Returns this command, or for a {@link WithCaller} the command that it wraps. */
     default StoreCommand unwrap() {
         return this;
     }
@@ -27,8 +27,8 @@ public sealed interface StoreCommand
     /**
      * Creates a lease.
      *
-     * @param id chosen by the proposing member, never 0
-     * @param ttlSeconds its lifetime without a renewal
+     * @param id the lease ID, chosen by the proposing member; never 0
+     * @param ttlSeconds how long the lease lives without a renewal
      */
     record LeaseGrant(long id, long ttlSeconds) implements StoreCommand {}
 
@@ -42,10 +42,10 @@ public sealed interface StoreCommand
     record ChangeAuth(AuthChange change) implements StoreCommand {}
 
     /**
-     * Replicates a token to all members.
+     * Replicates an auth token to all members.
      *
-     * @param authRevision the auth revision at the password check; the command is rejected if users
-     *     have changed since
+     * @param authRevision the auth revision when the password was verified; the command is rejected
+     *     if users or roles have changed since
      */
     record IssueToken(String user, String token, long authRevision, long issuedMillis)
             implements StoreCommand {}

@@ -10,20 +10,18 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A point-in-time copy of the store. Taking it is free because states are immutable, and it can be
- * written while commands are applied.
+ * A point-in-time copy of the store. Taking it is cheap because the store's state is immutable, and
+ * it can be written while commands are applied.
  *
- * <p>Format: magic, the keys at the oldest retained revision, the events of every later revision,
- * the leases, the users and alarms, and a CRC-32C of all preceding bytes. All integers are
- * big-endian.
+ * <p>Format: a magic number, the keys at the oldest retained revision, the events of every later
+ * revision, the leases, the users and alarms, and a CRC-32C of all preceding bytes. All integers
+ * are big-endian.
  */
 public final class StoreSnapshot {
 
     static final byte[] MAGIC = "KAPTANS2".getBytes(StandardCharsets.US_ASCII);
 
-    /**
-     * The magic of the older format without users and alarms, which is still supported for reading.
-     */
+    /** The magic number of the first format, which lacks users and alarms. It can still be read. */
     static final byte[] V1_MAGIC = "KAPTANS1".getBytes(StandardCharsets.US_ASCII);
 
     static final int PUT = 1;

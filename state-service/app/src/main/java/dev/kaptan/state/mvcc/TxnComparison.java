@@ -5,7 +5,8 @@ import dev.kaptan.helpers.collection.OrderStatisticTree;
 import java.util.Arrays;
 
 /**
- * A transaction condition that every key in a range must meet. A missing key compares as all zeros.
+ * A transaction condition that every key in a range must meet. For a missing key, the version,
+ * revisions and lease count as 0.
  */
 public record TxnComparison(KeyRange range, Relation relation, Operand operand) {
 

@@ -3,8 +3,9 @@ package dev.kaptan.state.mvcc;
 import java.util.List;
 
 /**
- * Validates a transaction before it runs, as etcd does (apply.go: checkRequests): first all puts of
- * the selected branch, then all its reads. Throws {@link RequestRejectedException}.
+ * Validates a transaction before it runs. As etcd does (apply.go: checkRequests), checks the puts
+ * of the branch that will run first, then its reads. Throws {@link RequestRejectedException} for an
+ * invalid operation.
  */
 final class TxnPreconditionChecker {
 

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import java.util.function.LongSupplier;
 
 /**
- * Compacts revisions that exceed the retention time or count, and the older half of the history
- * whenever it exceeds its heap limit. Only the leader compacts, on behalf of all members.
+ * Compacts the revisions that are too old or too many. If the history exceeds its heap limit, also
+ * compacts its older half. Only the leader compacts, on behalf of all members.
  */
 final class AutoCompactor {
 

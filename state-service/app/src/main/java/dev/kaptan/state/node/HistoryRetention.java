@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * How much history automatic compaction retains.
  *
- * @param time history is kept between one and two times this long, or regardless of age if 0;
- *     kube-apiserver keeps 5 minutes
+ * @param time the minimum age of a compacted revision, or 0 for no age limit. Revisions may be kept
+ *     up to twice as long. kube-apiserver uses 5 minutes.
  * @param revisions the number of revisions kept before the latest, or 0 for no limit
- * @param bytes approximate heap limit for superseded versions, which protects the member itself
+ * @param bytes the approximate heap limit for superseded versions
  */
 public record HistoryRetention(Duration time, long revisions, long bytes) {
 

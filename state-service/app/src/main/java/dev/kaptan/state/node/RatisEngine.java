@@ -16,9 +16,10 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * The storage engine that runs a Raft group member with its own data directory.
+ * The storage engine that keeps its data in a local directory and replicates it with Raft.
  *
- * @param progress receives a message every few seconds while a single member replays its log
+ * @param progress receives a message every few seconds while a single-member cluster replays its
+ *     log
  */
 public record RatisEngine(RatisSettings settings, Consumer<String> progress)
         implements StorageEngine {
@@ -32,7 +33,7 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress)
     @Override
     public RunningEngine start(StoreStateMachine stateMachine) throws IOException {
         var lessor = new Lessor(System::nanoTime);
-        // Leases must not expire here until Raft reports this member as the leader.
+        // Start as a follower, so that no lease expires until Raft elects this member.
         lessor.leading(false);
         stateMachine.addListener(lessor);
         stateMachine.setQueryHandler(
@@ -49,8 +50,9 @@ public record RatisEngine(RatisSettings settings, Consumer<String> progress)
     }
 
     /**
-     * Takes a snapshot so that a single member's next start replays nothing. Multi-member clusters
-     * skip this: a snapshot needs a quorum, and their startup does not wait for the replay.
+     * Takes a snapshot so that a single-member cluster need not replay its log at the next start.
+     * Larger clusters skip this: a snapshot needs a quorum, and their startup does not wait for the
+     * replay.
      */
     private static void snapshotBeforeStop(RatisLog<?> log) {
         if (log.isOperational() && log.isSingleMember() && log.hasEntriesAfterSnapshot()) {

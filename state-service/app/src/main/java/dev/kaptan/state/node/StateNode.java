@@ -173,8 +173,8 @@ public final class StateNode implements AutoCloseable {
     }
 
     /**
-     * Counts leader changes, closes streams that require a missing leader and, on the leader,
-     * expires leases. Runs once a second.
+     * Runs the once-a-second tasks: counts leader changes, closes require-leader streams if there
+     * is no leader, and expires leases if this member is the leader.
      */
     private void checkLeader() {
         long leader = store.leader();
@@ -199,7 +199,7 @@ public final class StateNode implements AutoCloseable {
                 : command;
     }
 
-    /** Revokes the leases. A lease that was already revoked is rejected, which is harmless. */
+    /** Revokes expired leases. Revoking a lease twice is harmless. */
     private void revoke(List<Long> ids) {
         try {
             store.executeAsLeader(

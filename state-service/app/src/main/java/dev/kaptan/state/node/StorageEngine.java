@@ -12,12 +12,12 @@ import java.util.List;
 public interface StorageEngine {
 
     /**
-     * Loads the data into the state machine, whose listeners are already registered, and keeps it
-     * up to date.
+     * Starts the engine, which loads its data into the state machine and keeps it up to date.
+     * Register the state machine's listeners first.
      */
     RunningEngine start(StoreStateMachine stateMachine) throws IOException;
 
-    /** A started engine. {@code stop} stops it and is idempotent. */
+    /** A started engine. Run {@code stop} to stop it; doing so twice is harmless. */
     record RunningEngine(
             ReplicatedLog<List<CommandOutcome>> log, LeaseTracker leases, Runnable stop) {}
 }

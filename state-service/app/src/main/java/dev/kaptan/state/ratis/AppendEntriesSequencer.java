@@ -12,21 +12,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Passes a follower's AppendEntries requests to Ratis one contiguous sequence at a time. A request
- * that continues the previous one is passed on immediately. Any other waits until all earlier
- * requests have completed.
+ * Orders the AppendEntries requests that a follower passes to Ratis. A request whose entries
+ * directly follow those of the previous request is passed on immediately. Any other request waits
+ * until all earlier ones have completed.
  *
- * <p>Ratis 3.3 treats a request as a duplicate if it starts at the same index as one that is being
- * written. It acknowledges that request without writing it, even if it has more entries or entries
- * of another term. Leaders send such requests whenever they go back in the log.
+ * <p>This works around a bug in Ratis 3.3, which treats a request as a duplicate if it starts at
+ * the same index as one that is being written. Ratis acknowledges that request without writing it,
+ * even if its entries differ. Leaders send such requests when they resend from an earlier index.
  */
 final class AppendEntriesSequencer {
 
     private final RaftServerAsynchronousProtocol server;
 
     /**
-     * The last entry of the latest request. This and the next two fields are guarded by {@code
-     * this}.
+     * The term and index of the latest request's last entry. This and the next two fields are
+     * guarded by {@code this}.
      */
     private TermIndexProto end = TermIndexProto.getDefaultInstance();
 
@@ -59,17 +59,18 @@ final class AppendEntriesSequencer {
     }
 
     /**
-     * Strips the previous-entry reference so that the heartbeat commits nothing. While entries are
-     * being written, Ratis could otherwise commit an earlier leader's entry at that index.
+     * Removes {@code previousLog} from a heartbeat, so that it cannot advance the commit index.
+     * Otherwise, while new entries are being written, Ratis could commit an old leader's entry that
+     * they are about to replace.
      */
     private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto heartbeat) {
         return heartbeat.toBuilder().clearPreviousLog().build();
     }
 
     /**
-     * Limits the commit index to the entries that the request proves to be the leader's (Raft
-     * figure 2). If a request has no previous entry, Ratis 3.3 assumes index 0 and commits one
-     * entry too many.
+     * Caps {@code leaderCommit} at the request's last entry (Raft figure 2) if the request has no
+     * {@code previousLog}. Ratis 3.3 would assume a previous index of 0 and commit one entry too
+     * many.
      */
     private static AppendEntriesRequestProto capLeaderCommit(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {

@@ -5,7 +5,7 @@ enum AppendOutcome {
     COMMITTED,
     /** The entry will never be applied. It may be sent again. */
     NOT_APPENDED,
-    /** The entry may be in the log and may be committed by the next leader. */
+    /** The outcome is unknown: the entry may be in the log, and the next leader may commit it. */
     OPEN,
     /** The member that received the entry is shutting down. */
     STOPPED

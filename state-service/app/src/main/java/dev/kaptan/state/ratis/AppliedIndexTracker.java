@@ -14,7 +14,10 @@ final class AppliedIndexTracker {
     private volatile long index = -1;
     private volatile int waiting;
 
-    /** Called only by the apply thread. */
+    /**
+     * Sets the applied index and wakes waiting threads. Called only by the thread that applies log
+     * entries.
+     */
     void advance(long applied) {
         index = applied;
         if (waiting > 0) {
@@ -32,8 +35,8 @@ final class AppliedIndexTracker {
     }
 
     /**
-     * Blocks until the entry is applied. Throws {@link ReplicatedLogException} when the deadline
-     * passes.
+     * Blocks until the entry at index {@code target} is applied. Throws {@link
+     * ReplicatedLogException} when the deadline passes.
      */
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // Modified only under the lock.
     void await(long target, Deadline deadline) {

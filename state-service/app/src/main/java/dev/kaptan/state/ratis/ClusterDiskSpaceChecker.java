@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides whether an entry fits on this member's disk and, on the leader, on the disks of a
- * majority.
+ * Checks that a log entry fits on this member's disk. On the leader, also checks that it fits on
+ * the disks of a majority.
  *
  * <p>A follower with a full disk rejects entries ({@link DiskSpaceInterceptor}) and reports this to
  * its leader, which would otherwise see only an unresponsive follower.
@@ -44,7 +44,6 @@ final class ClusterDiskSpaceChecker {
         this.peers = peers;
     }
 
-    /** Returns the guard for this member's disk. */
     DiskSpaceGuard local() {
         return local;
     }
@@ -78,7 +77,7 @@ final class ClusterDiskSpaceChecker {
         }
     }
 
-    /** Records that this leader's entries do not fit on the given member's disk. */
+    /** Records a follower's report that its disk is full. */
     void onFollowerDiskFull(RaftPeerId member) {
         var group = raft;
         if (group == null) {

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The IDs of the cluster and its members, for Ratis and for etcd clients.
+ * Derives the IDs of the cluster and its members, for Ratis and for etcd clients.
  *
- * <p>Ratis identifies the initial members by name. Their etcd IDs are hashes of the cluster token
- * and the name. A member added later has a random ID, which it stores in its data directory. A
+ * <p>An initial member's Ratis ID is its name, and its etcd ID is a hash of the cluster token and
+ * that name. A member added later has a random ID, which it stores in its data directory, so a
  * replacement with the same name gets a different ID.
  */
 record ClusterIdentity(String clusterToken) {
@@ -43,7 +43,7 @@ record ClusterIdentity(String clusterToken) {
                 : hash(clusterToken + "/" + text).getMostSignificantBits();
     }
 
-    /** Returns the Ratis peer ID of a member that is added later. */
+    /** Returns the Ratis peer ID of a member that was added to a running cluster. */
     static RaftPeerId addedPeerId(long memberId) {
         return RaftPeerId.valueOf(ADDED_PREFIX + "%016x".formatted(memberId));
     }
@@ -52,7 +52,9 @@ record ClusterIdentity(String clusterToken) {
         return RaftGroup.valueOf(group(), members.stream().map(ClusterIdentity::peer).toList());
     }
 
-    /** Reads the ID of a member that was added later. Returns null for an initial member. */
+    /**
+     * Reads this member's stored peer ID. Returns null for an initial member, which stores none.
+     */
     static @Nullable RaftPeerId read(Path directory) throws IOException {
         var file = directory.resolve(FILE);
         return Files.exists(file) ? RaftPeerId.valueOf(ChecksummedTextFile.read(file)) : null;
@@ -62,7 +64,7 @@ record ClusterIdentity(String clusterToken) {
         ChecksummedTextFile.write(directory.resolve(FILE), self.toString());
     }
 
-    /** Returns the directories of all clusters that have data under a member's directory. */
+    /** Returns the Raft group directories, one per cluster, in a member's data directory. */
     static List<Path> groupsIn(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();

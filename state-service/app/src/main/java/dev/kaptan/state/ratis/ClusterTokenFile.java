@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The token of a restored cluster. It is stored in the data directory and overrides the setting,
- * which still names the old cluster.
+ * The file in the data directory that holds the cluster token of a restored cluster. It overrides
+ * the configured token, which is still that of the old cluster.
  */
 public final class ClusterTokenFile {
 

@@ -17,22 +17,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 
 /**
- * Sends entries to one follower and notifies it of commits: immediately if a client is waiting
- * there, otherwise with the next entry. Ratis' own appender waits for the next entry or heartbeat,
- * so a follower's client could wait 400 ms.
+ * Sends log entries and the commit index to one follower. If a client of that follower is waiting,
+ * a new commit index is sent immediately; otherwise it goes with the next entry. Ratis' own
+ * appender always waits for the next entry or heartbeat, which can take 400 ms.
  */
 final class CommitNotifyingAppender extends GrpcLogAppender {
 
     /**
-     * The heartbeat interval. Ratis uses half the minimum election timeout, 400 ms; a shorter
-     * interval better tolerates member pauses.
+     * The heartbeat interval. It is shorter than Ratis' 400 ms, so that a brief pause is less
+     * likely to trigger an election.
      */
     private static final long HEARTBEAT_MILLIS = 150;
 
     /** The maximum delay in sending the commit index to a follower that has no waiting client. */
     private static final long LAG_MILLIS = 5;
 
-    /** The delay before resending a snapshot to a member that responds but did not accept it. */
+    /** The delay before resending a snapshot to a reachable follower that did not install it. */
     private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A follower that has not responded for longer than this is considered down. */
@@ -44,7 +44,7 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     private final FollowerStartupTracker catchUpState;
     private volatile long notifiedCommit = -1;
 
-    /** This and the next field are accessed only by the appender thread. */
+    /** When the last snapshot was sent. Only the appender thread uses this and the next field. */
     private long snapshotSentAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS;
 
     private boolean snapshotDeferred;
@@ -84,9 +84,9 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * Wakes the appender only if there is something to send or it is stopping. Ratis calls this
-     * after every reply and commit. Unsent commits need no wake-up, because they shorten the
-     * appender's wait.
+     * Wakes the appender only if it has entries to send or is stopping. Ratis calls this after
+     * every reply and commit. A new commit index needs no wake-up, because {@link
+     * #getHeartbeatWaitTimeMs} already shortens the appender's wait for it.
      */
     @Override
     public void notifyLogAppender() {
@@ -96,8 +96,8 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * Returns the time until the next heartbeat, shortened if a commit index must be sent and no
-     * pending entry can carry it.
+     * Returns the time until the next heartbeat. The time is shorter if the follower needs a new
+     * commit index and there are no entries to send it with.
      */
     @Override
     public long getHeartbeatWaitTimeMs() {
@@ -110,7 +110,10 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
         return hasUnsentCommit() || grace > 0 ? Math.min(untilHeartbeat, grace) : untilHeartbeat;
     }
 
-    /** Avoids resending a snapshot continuously to a member that has no disk space for it. */
+    /**
+     * Returns the snapshot to send, or null if none is due. Pauses between attempts, because the
+     * follower may have no disk space for it.
+     */
     @Override
     public @Nullable SnapshotInfo shouldInstallSnapshot() {
         var due = super.shouldInstallSnapshot();
@@ -138,8 +141,9 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * Suppresses heartbeats until they are due. While entries are unacknowledged and the follower's
-     * commit index lags, Ratis would otherwise send a new heartbeat after every heartbeat reply.
+     * Builds the next request, or returns null for a heartbeat that is not due yet. Ratis would
+     * otherwise send heartbeats in a tight loop while entries are unacknowledged and the follower's
+     * commit index lags.
      */
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(
@@ -174,17 +178,14 @@ final class CommitNotifyingAppender extends GrpcLogAppender {
     }
 
     /**
-     * Returns whether a heartbeat could send the follower a newer commit index. Ratis omits that
-     * index while entries are in flight.
+     * Returns whether a heartbeat would give the follower a newer commit index. Ratis leaves the
+     * commit index out of heartbeats while entries are in flight.
      */
     private boolean hasUnsentCommit() {
         return notifiableCommit() > notifiedCommit && !hasPendingDataRequests();
     }
 
-    /**
-     * Returns how long to wait for an entry that can carry the commit index, measured from the last
-     * send.
-     */
+    /** Returns how much longer a new commit index may wait to be sent along with an entry. */
     private long graceMillis() {
         return waiters.hasWaitersBeyond(notifiedCommit) ? 0 : LAG_MILLIS - millisSinceLastSend();
     }

@@ -3,10 +3,7 @@ package dev.kaptan.state.ratis;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * Creates the exception that names a corrupt file and explains how to recover. No data is ever
- * served from such a file.
- */
+/** Creates exceptions that name a corrupt file and explain how to recover. */
 final class CorruptFileExceptions {
 
     static final String ADVICE =

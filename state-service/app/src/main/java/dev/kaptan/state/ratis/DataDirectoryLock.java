@@ -12,9 +12,7 @@ public final class DataDirectoryLock implements AutoCloseable {
 
     private final FileChannel channel;
 
-    /**
-     * @throws FileSystemException if the directory is in use
-     */
+    /** Locks the directory, or throws {@link FileSystemException} if it is in use. */
     public DataDirectoryLock(Path directory) throws IOException {
         channel =
                 FileChannel.open(

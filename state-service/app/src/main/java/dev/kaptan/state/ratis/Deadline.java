@@ -33,8 +33,8 @@ record Deadline(long nanos) {
     }
 
     /**
-     * Waits for the future. Rethrows the log's own exceptions, and throws {@link
-     * ReplicatedLogException} for any other failure or a timeout.
+     * Waits for the future until this deadline. Every failure, including a timeout, is thrown as a
+     * {@link ReplicatedLogException}.
      */
     <T> T await(Future<T> future) {
         try {

@@ -13,12 +13,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Rejects writes before the disk is full. After one failed append, Ratis' log accepts nothing until
- * the process restarts.
+ * Rejects writes before the disk is full, because after one failed append Ratis' log accepts
+ * nothing until the process restarts.
  *
- * <p>In-flight entries may need another log file, so there must be space for one. Other processes
- * write to the same disk, so a reserve file holds about the same amount again. The reserve is
- * deleted when writes are rejected. Writes resume when there is space for both.
+ * <p>Writes require enough free space for in-flight entries and one more log file. A reserve file
+ * of about the same size guards against other processes filling the disk. When space runs low, the
+ * reserve is deleted and writes are rejected. Writes resume once the reserve can be recreated with
+ * the required space still free.
  */
 final class DiskSpaceGuard {
 
@@ -27,7 +28,7 @@ final class DiskSpaceGuard {
     /** An upper bound on the size of in-flight entries. */
     private static final long IN_FLIGHT_BYTES = 4 << 20;
 
-    /** The part of the reserve for the small files that Ratis rewrites. */
+    /** The extra space in the reserve file for the metadata files that Ratis rewrites. */
     private static final long SMALL_FILES_BYTES = 1 << 20;
 
     private static final int CHUNK = 1 << 20;
@@ -54,8 +55,9 @@ final class DiskSpaceGuard {
     }
 
     /**
-     * Called before every entry. A {@link java.nio.file.FileStore} would read the mount table each
-     * time, which takes as long as a disk sync.
+     * Returns the usable disk space in bytes. This runs before every entry, so it avoids {@link
+     * java.nio.file.FileStore}, which reads the mount table each time and is as slow as a disk
+     * sync.
      */
     static long usable(Path directory) throws IOException {
         long usable = directory.toFile().getUsableSpace();
@@ -65,7 +67,7 @@ final class DiskSpaceGuard {
         return usable;
     }
 
-    /** Creates the reserve file, or releases it if startup itself needs the space. */
+    /** Creates the reserve file, or deletes it if the member needs that space to start. */
     void initialize() throws IOException {
         Files.createDirectories(directory);
         lock.lock();
@@ -93,8 +95,8 @@ final class DiskSpaceGuard {
     }
 
     /**
-     * Releases the reserve if the space is needed. Call this before entries that no client sent,
-     * such as a new leader's first entry, which may need a new log file.
+     * Deletes the reserve file if disk space is low. Call this before Raft appends an entry of its
+     * own, such as a new leader's first entry, which may need a new log file.
      */
     void releaseReserveIfLow() {
         lock.lock();
@@ -108,7 +110,8 @@ final class DiskSpaceGuard {
     }
 
     /**
-     * Returns whether writes are accepted and the given bytes fit in addition to in-flight entries.
+     * Returns whether {@code bytes} more fit on the disk in addition to in-flight entries. Returns
+     * false while writes are suspended for lack of space.
      */
     boolean hasSpaceFor(long bytes) throws IOException {
         long free = free();

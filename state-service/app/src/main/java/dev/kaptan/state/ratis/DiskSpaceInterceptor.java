@@ -22,12 +22,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Admits a leader's entries and snapshots only if they fit on the disk. After one failed write,
- * Ratis' log accepts nothing until the process restarts.
+ * Makes a follower reject entries and snapshots that do not fit on its disk. After one failed
+ * write, Ratis' log would accept nothing until the process restarts.
  *
- * <p>Rejected entries are stripped from their request. What remains is a heartbeat, which prevents
- * a new election. Its reply reports where this member's log ends, and the leader retries from there
- * (Raft section 5.3). Unwritten entries are never acknowledged.
+ * <p>Rejected entries are removed from their request, which turns it into a heartbeat and so
+ * prevents a new election. The reply reports where the follower's log ends, and the leader retries
+ * from there (Raft section 5.3). Unwritten entries are never acknowledged.
  */
 final class DiskSpaceInterceptor implements InvocationHandler {
 
@@ -55,7 +55,9 @@ final class DiskSpaceInterceptor implements InvocationHandler {
     }
 
     /**
-     * @param onRejected receives the leader of every rejected request; must not block
+     * Returns a proxy that checks disk space before it passes requests to the server.
+     *
+     * @param onRejected called with the leader's ID for each rejected request; must not block
      */
     static RaftServer wrap(
             RaftServer server, DiskSpaceGuard space, Consumer<RaftPeerId> onRejected) {
@@ -126,7 +128,7 @@ final class DiskSpaceInterceptor implements InvocationHandler {
         return fits;
     }
 
-    /** Converts the heartbeat reply into a reply to the stripped entries. */
+    /** Turns a heartbeat reply into a rejection of the entries that did not fit on the disk. */
     private static AppendEntriesReplyProto toRejectionReply(AppendEntriesReplyProto response) {
         var changed = response.toBuilder().setIsHearbeat(false);
         return response.getResult() == AppendResult.SUCCESS

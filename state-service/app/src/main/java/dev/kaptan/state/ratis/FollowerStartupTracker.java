@@ -7,15 +7,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * Decides whether the leader tells a follower that it is still starting. A starting follower
- * neither votes nor starts elections. Learners are always starting; voters are starting until they
- * have the current configuration entry. A follower that has started ignores the flag.
+ * Computes the "starting" flag that the leader sends to a follower. A starting follower neither
+ * votes nor starts elections. Learners are always starting; voters are starting until they have the
+ * current configuration entry. A follower that has started ignores the flag.
  *
- * <p>Ratis' own logic has three bugs. A promoted learner cannot vote until the leader changes,
- * because only new voters count as caught up (LeaderStateImpl.checkStaging). A new leader tells
- * learners that they have started; a learner that then loses its leader starts an election, finds
- * that it is not a voter, and shuts down. A new voter counts as caught up before its own log lists
- * it as a voter, with the same result.
+ * <p>This replaces Ratis' own logic, which has three bugs. First, a promoted learner cannot vote
+ * until the leader changes (LeaderStateImpl.checkStaging). Second, a new leader tells learners that
+ * they have started. Third, a new voter counts as started before its own log lists it as a voter.
+ * In the last two cases, a member that loses its leader starts an election, finds that it is not a
+ * voter, and shuts down.
  */
 final class FollowerStartupTracker {
 
@@ -31,9 +31,7 @@ final class FollowerStartupTracker {
         this.peer = follower.getId();
     }
 
-    /**
-     * @param ratisDecision the value that Ratis itself would send to the follower
-     */
+    /** Returns whether the follower is still starting, given the value that Ratis would send. */
     boolean isStarting(boolean ratisDecision) {
         boolean learner = raft.isLearner(peer);
         if (!ratisDecision) {

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tracks, on the leader, what other members are waiting for: their proposals to be applied, and the
- * entries that their reads must see.
+ * Tracks, on the leader, the log indexes that followers' clients are waiting for, because of either
+ * a forwarded write or a linearizable read.
  */
 final class FollowerWaitTracker {
 
@@ -27,11 +27,10 @@ final class FollowerWaitTracker {
     }
 
     /**
-     * Tracks another member's proposal, which may be committed at any time until its stage
-     * completes.
+     * Runs a write that a follower forwarded, and counts that follower as waiting meanwhile.
      *
-     * @param proposal starts the proposal
-     * @param committed supplies the commit index on completion
+     * @param proposal starts the write
+     * @param committed supplies the commit index when the write completes
      */
     <T> CompletionStage<T> trackProposal(
             Supplier<CompletionStage<T>> proposal, LongSupplier committed) {
@@ -43,7 +42,7 @@ final class FollowerWaitTracker {
                 });
     }
 
-    /** Records that another member is waiting to apply the given index. */
+    /** Records that a read on a follower is waiting for the given log index. */
     void trackRead(long index) {
         raiseAwaitedIndex(index);
         for (var notifier : notifiers) {

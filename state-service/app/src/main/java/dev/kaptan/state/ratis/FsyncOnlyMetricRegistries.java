@@ -18,8 +18,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Publishes the disk sync time, and turns Ratis' hundred other metrics into no-ops. Ratis loads one
- * instance per process through the service loader, so the listener list is static.
+ * A Ratis metric registry that publishes only the disk sync time and discards all other metrics.
+ * Ratis loads one instance per process through the service loader, so the listener list is static.
  */
 public final class FsyncOnlyMetricRegistries extends MetricRegistries {
 

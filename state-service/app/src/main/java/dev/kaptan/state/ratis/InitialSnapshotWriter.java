@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the snapshot, without a log, from which a restored member starts. It contains no
- * configuration, so the settings define the members.
+ * Writes the snapshot from which a restored member starts. There is no log and no Raft
+ * configuration yet, so the member's settings define the membership.
  *
  * <p>Layout (Ratis' RaftStorageDirectory): {@code GROUP/current/raft-meta} with term and vote, and
  * {@code GROUP/sm/snapshot.TERM_INDEX} with its MD5. Without raft-meta, Ratis would clear the
@@ -25,7 +25,7 @@ public final class InitialSnapshotWriter {
 
     private InitialSnapshotWriter() {}
 
-    /** Writes and syncs the snapshot into a directory that has no log of this cluster yet. */
+    /** Writes and syncs the snapshot. The directory must not hold a log of this cluster yet. */
     public static void write(Path directory, String clusterToken, FrozenState state)
             throws IOException {
         var group =

@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Runs AppendEntries and peer calls on the connection's own thread. Ratis only validates entries
- * there, and {@link PeerCallService} moves blocking calls to other threads. All other calls may
- * block and get their own thread.
+ * Runs AppendEntries and {@link PeerCallService} calls on the connection's thread, because neither
+ * blocks it. All other gRPC calls may block and get their own thread.
  */
 final class InlineExecutorSupplier implements ServerCallExecutorSupplier {
 
@@ -21,7 +20,7 @@ final class InlineExecutorSupplier implements ServerCallExecutorSupplier {
                     RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName(),
                     PeerGrpcMethod.CALL.getFullMethodName());
 
-    /** Returns null to use gRPC's default executor. */
+    /** Returns a direct executor for non-blocking calls, or null to use gRPC's default. */
     @Override
     public <A, B> @Nullable Executor getExecutor(ServerCall<A, B> call, Metadata metadata) {
         return INLINE_METHODS.contains(call.getMethodDescriptor().getFullMethodName())

@@ -17,9 +17,7 @@ final class LeaderClient {
     private final PeerClient peers;
     private final PeerCallService.CallHandler localHandler;
 
-    /**
-     * @param localHandler handles calls when this member is the leader
-     */
+    /** Creates a client. {@code localHandler} handles calls while this member is the leader. */
     LeaderClient(RaftGroupView raft, PeerClient peers, PeerCallService.CallHandler localHandler) {
         this.raft = raft;
         this.peers = peers;
@@ -31,7 +29,7 @@ final class LeaderClient {
         return callWithRetry(call, content, deadline, e -> true);
     }
 
-    /** Sends a non-idempotent call. Retries only when it has certainly not been executed. */
+    /** Sends a non-idempotent call. Retries only if the call is known not to have been executed. */
     BytesReader callAtMostOnce(PeerCallType call, byte[] content, Deadline deadline) {
         return callWithRetry(
                 call,
@@ -41,8 +39,8 @@ final class LeaderClient {
     }
 
     /**
-     * The future fails if the leader is unreachable. It fails with {@link ReplicatedLogException}
-     * only if the leader certainly did not receive the call.
+     * Sends one call without retrying. The future fails with {@link ReplicatedLogException} if the
+     * leader certainly did not receive the call, and with another exception if it may have.
      */
     CompletableFuture<byte[]> call(
             RaftPeerId leader, PeerCallType call, byte[] content, Duration timeout) {

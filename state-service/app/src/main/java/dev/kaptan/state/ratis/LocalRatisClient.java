@@ -58,7 +58,10 @@ final class LocalRatisClient {
         }
     }
 
-    /** Returns the server's Raft group. Calling it directly avoids a thread switch per entry. */
+    /**
+     * Returns Ratis' server object for this Raft group. Calling it directly avoids a thread switch
+     * per entry.
+     */
     private RaftClientAsynchronousProtocol division() throws IOException {
         return (RaftClientAsynchronousProtocol) server.getDivision(group);
     }
@@ -69,9 +72,9 @@ final class LocalRatisClient {
     }
 
     /**
-     * Purges the entries that the latest snapshot covers. Ratis purges only after a snapshot
-     * request, and rejects that request if the latest snapshot covers everything, so an empty entry
-     * is appended first. Followers purge as further entries arrive.
+     * Purges the log entries that the latest snapshot covers. Ratis purges only after a snapshot
+     * request, which it rejects if there are no new entries, so this appends an empty entry first.
+     * Followers purge as further entries arrive.
      */
     void purge() throws IOException {
         appendEmpty().join();
@@ -86,8 +89,8 @@ final class LocalRatisClient {
     }
 
     /**
-     * Replaces the configuration if it equals the given one. The reply reports success or the cause
-     * of failure.
+     * Replaces the voters and learners, provided that the current ones are still {@code voters} and
+     * {@code learners} (compare-and-set).
      */
     CompletableFuture<RaftClientReply> reconfigure(
             Collection<RaftPeer> voters,
@@ -121,8 +124,8 @@ final class LocalRatisClient {
     }
 
     /**
-     * Classifies a reply. Ratis reports "not the leader" for both rejected and already appended
-     * entries, so the entry's appended flag decides.
+     * Converts Ratis' reply to an outcome. Ratis may report "not the leader" even after it has
+     * appended the entry, so this also checks {@link ProposedEntry#mayBeInTheLog}.
      */
     private static AppendOutcome outcome(
             ProposedEntry entry, @Nullable RaftClientReply reply, @Nullable Throwable failure) {

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Waits for a single member to replay its log, for as long as it makes progress.
+ * Waits for a single-member cluster to replay its log, and fails if the replay stalls.
  *
  * @param appliedIndex the last index that the state machine has applied
  * @param lastIndex the last index in the log
- * @param running false once the member has failed
+ * @param running returns false once the member has failed
  * @param progress receives a user-facing message every few seconds
  */
 record LogReplayMonitor(
@@ -33,6 +33,8 @@ record LogReplayMonitor(
     private static final long POLL_MILLIS = 100;
 
     /**
+     * Blocks until the log is replayed.
+     *
      * @param leading completes when the member has applied its whole log
      * @throws ReplayStalledException if no entry is applied for {@link #STALL_TIMEOUT}
      * @throws IOException if the member fails, or the thread is interrupted

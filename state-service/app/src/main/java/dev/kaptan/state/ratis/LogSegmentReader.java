@@ -23,7 +23,7 @@ final class LogSegmentReader implements AutoCloseable {
 
     private static final int CHECKSUM_BYTES = 4;
 
-    /** Every entry begins with its term and its index: fields 1 and 2, varints. */
+    /** The protobuf tag of the term (field 1), with which every entry begins. */
     private static final byte TERM_TAG = 0x08;
 
     private static final byte INDEX_TAG = 0x10;
@@ -32,10 +32,10 @@ final class LogSegmentReader implements AutoCloseable {
     private final ByteBuffer content;
 
     /**
-     * A complete entry.
+     * The location of a completely written log entry.
      *
-     * @param begin the offset of its bytes
-     * @param end the offset of the next entry
+     * @param begin the file offset of the serialized entry
+     * @param end the file offset of the next entry
      */
     record SegmentEntry(long index, int begin, int end) {}
 
@@ -81,7 +81,7 @@ final class LogSegmentReader implements AutoCloseable {
         return false;
     }
 
-    /** Returns the complete entry at the offset, or null if there is none. */
+    /** Returns the entry at the file offset, or null if no intact entry starts there. */
     @Nullable SegmentEntry entryAt(int begin) {
         var numbers = content.duplicate().position(Math.min(begin, content.limit()));
         long length = varint(numbers);

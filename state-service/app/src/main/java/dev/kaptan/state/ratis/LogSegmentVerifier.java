@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 
 /**
  * Verifies a member's log files before Ratis opens them. Ratis would ignore or delete a file that
- * is truncated, out of order or starts with zeros. This class instead rejects, by name, any file
- * that lacks acknowledged entries.
+ * is truncated, out of order or starts with zeros. This class instead fails with an error that
+ * names the file, if acknowledged entries are missing.
  *
  * <p>It repairs one fault: an unacknowledged entry that was partially written when the host
- * stopped. Ratis truncates such an entry only at the end of a file, but these files are
- * preallocated.
+ * stopped. Ratis truncates such an entry only at the end of a file, and preallocated files end in
+ * zeros instead.
  */
 final class LogSegmentVerifier {
 
@@ -41,9 +41,7 @@ final class LogSegmentVerifier {
 
     /** Receives log entries in order. */
     interface EntryConsumer {
-        /**
-         * @param entry the bytes of a LogEntryProto
-         */
+        /** Receives one entry as a serialized LogEntryProto. */
         void accept(byte[] entry) throws IOException;
     }
 
@@ -52,7 +50,7 @@ final class LogSegmentVerifier {
         this.files = files;
     }
 
-    /** Lists the log files of a directory, which need not exist yet. */
+    /** Creates a verifier for the log files in a directory, which need not exist yet. */
     static LogSegmentVerifier of(Path directory) throws IOException {
         var files = new ArrayList<LogSegment>();
         if (Files.isDirectory(directory)) {
@@ -75,10 +73,10 @@ final class LogSegmentVerifier {
     }
 
     /**
-     * Verifies every file.
+     * Verifies every log file.
      *
-     * @param covered the last index in the snapshot in use, or -1 for none
-     * @param acknowledged an index known to have been applied, or -1 for none
+     * @param covered the last index that the restored snapshot covers, or -1 if there is none
+     * @param acknowledged an index that the log must contain because it was applied, or -1
      */
     void verify(long covered, long acknowledged) throws IOException {
         var needed = removePurgeLeftovers(covered);
@@ -103,7 +101,7 @@ final class LogSegmentVerifier {
     }
 
     /**
-     * Passes every entry after {@code covered} to the consumer. The files must have been verified.
+     * Passes every entry after index {@code covered} to the consumer. Call {@link #verify} first.
      */
     void replay(long covered, EntryConsumer consumer) throws IOException {
         for (var file : files) {
@@ -121,8 +119,8 @@ final class LogSegmentVerifier {
     }
 
     /**
-     * Deletes the log files before a gap that an interrupted purge left, and returns the others.
-     * Ratis purges newest first.
+     * Deletes the log files that an interrupted purge left behind, and returns the rest. Ratis
+     * purges the newest obsolete file first, so the leftovers are followed by a gap.
      */
     private List<LogSegment> removePurgeLeftovers(long covered) throws IOException {
         int from = 0;
@@ -167,7 +165,10 @@ final class LogSegmentVerifier {
         }
     }
 
-    /** Returns the index of the last complete entry and ensures that only zeros follow it. */
+    /**
+     * Verifies the open segment and returns the index of its last complete entry. Truncates a
+     * partially written entry at the end.
+     */
     private static long verifyOpen(LogSegment file, long acknowledged) throws IOException {
         long last = file.first() - 1;
         int end = LogSegmentReader.HEADER.length;

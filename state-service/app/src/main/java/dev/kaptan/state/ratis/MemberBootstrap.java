@@ -28,7 +28,7 @@ final class MemberBootstrap {
     /**
      * The identity of a starting member.
      *
-     * @param group the initial members; empty for a member that joins later
+     * @param group the cluster's initial members; empty if this member joins an existing cluster
      */
     record InitialIdentity(RaftPeerId self, RaftGroup group) {}
 
@@ -69,8 +69,8 @@ final class MemberBootstrap {
     }
 
     /**
-     * Rejects a directory that holds data of another cluster token, because the store would appear
-     * empty.
+     * Rejects a data directory that was written with a different cluster token. The store would
+     * otherwise start up empty.
      */
     private void requireNoOtherCluster() throws IOException {
         for (var other : ClusterIdentity.groupsIn(settings.directory())) {
@@ -87,9 +87,9 @@ final class MemberBootstrap {
     }
 
     /**
-     * Asks the other members for this member's ID by its peer address, as etcd does. Requires a
-     * quorum-confirmed list: a member that has just started may not know this one yet, or may still
-     * list its predecessor.
+     * Looks up this member's ID by peer address in the other members' member lists, as etcd does.
+     * Accepts only a list that a quorum has confirmed, because a stale list may lack this member or
+     * still name the member that it replaces.
      */
     private RaftPeerId discoverOwnId() throws IOException {
         var address = settings.selfPeer().address();
@@ -133,8 +133,8 @@ final class MemberBootstrap {
     }
 
     /**
-     * Rejects this member if it has started before but lost its log, because it could contradict
-     * its earlier votes and acknowledgements.
+     * Fails if this member has run before but lost its log, because it could then contradict its
+     * earlier votes and acknowledgements.
      */
     private void requireNew(RaftPeerId self) throws IOException {
         for (var other : settings.others()) {

@@ -22,7 +22,7 @@ record MemberList(List<KnownMember> known) {
      *
      * @param inRaftConfiguration whether it is in the Raft configuration; false until it has
      *     started
-     * @param started whether its name is known
+     * @param started whether it has ever started and announced its name
      */
     record KnownMember(
             RaftPeerId peer,
@@ -58,7 +58,7 @@ record MemberList(List<KnownMember> known) {
         return known.stream().map(KnownMember::member).toList();
     }
 
-    /** Returns this member from the list, or builds it from the settings if it is not listed. */
+    /** Returns the local member's entry, or builds one from the settings if it is not listed. */
     LogStatus.Member self(RaftPeerId self, ClusterIdentity identity, RatisSettings settings) {
         var listed = member(self);
         return listed != null
@@ -80,9 +80,7 @@ record MemberList(List<KnownMember> known) {
                 .orElse(null);
     }
 
-    /**
-     * @param current whether a quorum has confirmed the list
-     */
+    /** Encodes the list for a peer. {@code current} says whether a quorum has confirmed it. */
     void write(BytesWriter out, boolean current) {
         out.number(known.size());
         for (var each : known) {
@@ -94,7 +92,7 @@ record MemberList(List<KnownMember> known) {
         out.flag(current);
     }
 
-    /** Reads a member list, which omits the fields that only clients need. */
+    /** Decodes the output of {@link #write}, which has no member names or client URLs. */
     static ReportedMembers read(BytesReader in) {
         var reportedMember = new ArrayList<ReportedMember>();
         for (long left = in.number(); left > 0; left--) {
@@ -102,15 +100,14 @@ record MemberList(List<KnownMember> known) {
                     new ReportedMember(
                             RaftPeerId.valueOf(in.text()), in.text(), in.flag(), in.flag()));
         }
-        // Older Kaptan versions do not send the "current" flag; assume true.
+        // Older versions omit the last flag (whether a quorum confirmed the list); assume true.
         return new ReportedMembers(List.copyOf(reportedMember), !in.hasMore() || in.flag());
     }
 
     /**
-     * The members as another member reports them.
+     * The member list that another member reports.
      *
-     * @param current whether a majority has confirmed them; a member that has just started may miss
-     *     recent changes
+     * @param current whether a quorum has confirmed the list; if not, it may lack recent changes
      */
     record ReportedMembers(List<ReportedMember> members, boolean current) {}
 
@@ -121,7 +118,10 @@ record MemberList(List<KnownMember> known) {
     private record KnownMemberFactory(
             MemberRoster roster, ClusterIdentity identity, String scheme) {
 
-        /** Members that are not in the roster yet use their Raft peer ID as name. */
+        /**
+         * Builds a member's entry. Uses the Raft peer ID as the name if the {@link MemberRoster}
+         * does not list the member yet.
+         */
         KnownMember known(
                 RaftPeerId peer, String address, boolean inRaftConfiguration, boolean learner) {
             var entry = roster.of(peer);

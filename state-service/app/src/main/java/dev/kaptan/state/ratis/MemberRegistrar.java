@@ -17,7 +17,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Registers a starting member: the leader admits it, and the others learn its name and URLs. */
+/**
+ * Registers a starting member: asks the leader to add it to the Raft configuration, then announces
+ * its name and URLs.
+ */
 final class MemberRegistrar {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberRegistrar.class);
@@ -33,9 +36,7 @@ final class MemberRegistrar {
     private final MembershipOperations membership;
     private final BiConsumer<RaftPeerId, byte[]> append;
 
-    /**
-     * @param append sends an internal log entry to a leader
-     */
+    /** Creates a registrar. {@code append} asks the given leader to append a log entry. */
     MemberRegistrar(
             RatisSettings settings,
             ClusterIdentity identity,
@@ -75,7 +76,7 @@ final class MemberRegistrar {
         }
     }
 
-    /** Performs the next registration step. Returns true if none was left. */
+    /** Performs the next registration step. Returns true if registration was already complete. */
     private boolean takeStep() throws InterruptedException, ExecutionException, TimeoutException {
         if (!raft.isMember(raft.self())) {
             requestAdmission();
@@ -103,8 +104,8 @@ final class MemberRegistrar {
     }
 
     /**
-     * Returns false if this is the only member and the Raft configuration holds an outdated peer
-     * address for it.
+     * Returns whether the Raft configuration holds this member's configured peer address. Always
+     * true in a multi-member cluster.
      */
     private boolean isPeerUrlCurrent() {
         return settings.transport() == null

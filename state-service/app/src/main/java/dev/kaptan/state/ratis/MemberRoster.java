@@ -22,8 +22,8 @@ record MemberRoster(SortedMap<String, RosterEntry> entries) {
     /**
      * One member's details.
      *
-     * @param name null until it has started
-     * @param address its peer address, set only for members added later
+     * @param name its name, or null until it has started
+     * @param address its peer address, or null for an initial member
      * @param learner whether it was added as a learner
      */
     record RosterEntry(

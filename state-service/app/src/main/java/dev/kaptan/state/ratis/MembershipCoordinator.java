@@ -25,15 +25,15 @@ import java.util.random.RandomGenerator;
 /**
  * Executes membership changes on the leader, one at a time.
  *
- * <p>A new member is listed only in the roster until it starts and registers. Raft counts it once
- * it has caught up, so it never costs the cluster its quorum.
+ * <p>An added member is listed only in the {@link MemberRoster} until it starts. It counts toward
+ * the quorum only once it has caught up, so adding a member never costs the cluster its quorum.
  */
 final class MembershipCoordinator {
 
     /** The maximum number of learners, as in etcd. */
     private static final int MAX_LEARNERS = 1;
 
-    /** A learner that lags by more entries than this would delay commits if promoted. */
+    /** The maximum number of entries by which a learner may lag and still be promoted. */
     private static final long MAX_PROMOTABLE_LAG = 1_000;
 
     private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(3);
@@ -47,7 +47,8 @@ final class MembershipCoordinator {
     private final Semaphore change = new Semaphore(1);
 
     /**
-     * @param append appends an entry to the roster
+     * Creates a coordinator. {@code append} appends a log entry that updates the {@link
+     * MemberRoster}.
      */
     MembershipCoordinator(
             RaftGroupView raft,
@@ -83,7 +84,7 @@ final class MembershipCoordinator {
         });
     }
 
-    /** Admits a new member that has started. */
+    /** Adds a previously announced member to the Raft configuration once it has started. */
     void admit(RaftPeerId peer) {
         exclusively(() -> {
             if (raft.isMember(peer)) {
@@ -159,8 +160,8 @@ final class MembershipCoordinator {
             }
             var others = without(raft.voters(), known.peer());
             if (known.peer().equals(raft.self()) && !others.isEmpty()) {
-                // Give up leadership first: this member is unreachable at its new URL until it
-                // restarts.
+                // The leader's own URL is changing. Transfer leadership first, because this member
+                // is unreachable at the new URL until it restarts.
                 transferToBestCandidate(others);
                 throw ReplicatedLogException.noLeader(null);
             }
@@ -186,7 +187,7 @@ final class MembershipCoordinator {
         }
     }
 
-    /** Transfers leadership to the member with the longest log, if there is one. */
+    /** Transfers leadership to the running candidate with the highest commit index, if any. */
     void transferToBestCandidate(Collection<RaftPeer> candidates) {
         candidates.stream()
                 .map(RaftPeer::getId)
@@ -202,8 +203,9 @@ final class MembershipCoordinator {
     }
 
     /**
-     * Changes a member's address. Ratis ignores address-only changes, so this also toggles the
-     * priority of all members, which must be equal for each to be electable.
+     * Changes a member's address. Ratis ignores a change that affects only addresses, so this also
+     * toggles every member's election priority. Priorities stay equal, so that any member can be
+     * elected.
      */
     private void move(RaftPeerId peer, String address) {
         int other = priority() == 0 ? 1 : 0;
@@ -211,7 +213,7 @@ final class MembershipCoordinator {
                 moved(raft.voters(), peer, address), moved(raft.learners(), peer, address), other);
     }
 
-    /** Returns the priority that all members share. It is 0 until a peer URL changes. */
+    /** Returns the Ratis election priority, which is the same for all members. */
     private int priority() {
         return raft.voters().iterator().next().getPriority();
     }

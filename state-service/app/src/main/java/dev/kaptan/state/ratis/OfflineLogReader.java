@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Reads all acknowledged entries from the files of a stopped member.
+ * Reads the log from the files of a stopped member.
  *
- * <p>A member that starts without a quorum cannot trust the end of its log, because the others may
- * have replaced it. If the others are permanently lost, every complete entry counts, even one whose
- * commit this member never saw (Raft section 5.3).
+ * <p>This applies every complete entry, even one that this member never saw committed, because the
+ * other members may have acknowledged it (Raft section 5.3). A normal startup cannot do so without
+ * a quorum, because the others may have overwritten the end of the log.
  */
 public final class OfflineLogReader {
 
@@ -36,7 +36,7 @@ public final class OfflineLogReader {
             var covered = SnapshotDirectory.restore(group.resolve("sm"), rosterStateMachine, log);
             long index = covered == null ? -1 : covered.getIndex();
             log.verify(index, metadataBackup.applied());
-            // List the files again, because verification removed purge leftovers.
+            // List the log files again, because verification may have deleted some.
             LogSegmentVerifier.of(current).replay(index, entry -> apply(entry, rosterStateMachine));
         }
     }

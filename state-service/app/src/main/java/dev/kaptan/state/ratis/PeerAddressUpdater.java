@@ -39,8 +39,8 @@ final class PeerAddressUpdater {
     }
 
     /**
-     * Reconnects to members whose address changed. Waits a few seconds at most for in-flight calls
-     * to them.
+     * Reconnects to the members whose address changed. First waits up to a few seconds for
+     * in-flight calls to them.
      */
     synchronized void update(Collection<RaftPeer> members) {
         if (proxies == null) {
@@ -63,8 +63,8 @@ final class PeerAddressUpdater {
     }
 
     /**
-     * Makes the next call resolve the member's address again. Waits a few seconds at most for
-     * in-flight calls.
+     * Drops the connection to a member, so that the next call resolves its address again. Waits up
+     * to a few seconds for in-flight calls.
      */
     void reconnect(RaftPeerId member) {
         if (proxies != null) {

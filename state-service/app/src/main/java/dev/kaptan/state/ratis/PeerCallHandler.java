@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 final class PeerCallHandler implements PeerCallService.CallHandler {
 
     /**
-     * How long to wait for a quorum to confirm the member list. Well below the starting member's
-     * request timeout.
+     * How long to wait for a quorum to confirm the member list. Must be well below the timeout of
+     * the member that requested the list.
      */
     private static final long CONFIRMATION_MILLIS = 500;
 
@@ -50,7 +50,7 @@ final class PeerCallHandler implements PeerCallService.CallHandler {
 
         RatisMembership membership();
 
-        /** Asks the leader to admit a member. */
+        /** Asks the leader to add a newly started member to the Raft configuration. */
         void forwardJoin(RaftPeerId newcomer);
     }
 
@@ -93,12 +93,12 @@ final class PeerCallHandler implements PeerCallService.CallHandler {
     }
 
     /**
-     * Appends a proposed entry. An empty entry skips the disk space check, because it triggers a
-     * snapshot that frees space.
+     * Appends an entry that a member proposed. Empty entries skip the disk space check, because
+     * they are used to trigger a snapshot, which frees space.
      */
     private CompletionStage<byte[]> propose(byte[] content) {
         if (!dependencies.isOperational()) {
-            // This log has stopped; the sender can retry with the next leader.
+            // This member's log has stopped. The sender can retry with the next leader.
             return completed(tag(AppendOutcome.NOT_APPENDED));
         }
         if (content.length > PROPOSAL_HEAD_BYTES) {
@@ -130,8 +130,8 @@ final class PeerCallHandler implements PeerCallService.CallHandler {
     }
 
     /**
-     * Runs the query and confirms leadership before responding. A new leader resets leases, which
-     * would invalidate a returned TTL.
+     * Runs a query, then confirms with a quorum that this member is still the leader. A new leader
+     * resets all leases, so a deposed leader would report a wrong TTL.
      */
     private CompletionStage<byte[]> query(byte[] request) {
         if (!dependencies.raft().isLeaderReady()) {
@@ -142,8 +142,8 @@ final class PeerCallHandler implements PeerCallService.CallHandler {
     }
 
     /**
-     * Returns the member list, marked as current if a quorum confirms this leader. Even an
-     * unconfirmed list can show a starting member that it is rejected.
+     * Returns the member list and whether a quorum confirmed it. An unconfirmed list is still
+     * useful: it can tell a starting member that it must not join.
      */
     private CompletionStage<byte[]> members() {
         if (!dependencies.raft().isLeaderReady()) {

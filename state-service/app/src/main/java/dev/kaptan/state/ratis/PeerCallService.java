@@ -26,8 +26,8 @@ final class PeerCallService {
     /** Handles decoded peer calls. */
     interface CallHandler {
         /**
-         * The stage may fail with any exception that {@link PeerResponseCodec#encodeFailure}
-         * encodes. May block unless the call type is non-blocking.
+         * Handles a call. May block unless {@link PeerCallType#isNonBlocking} is true. A failure is
+         * sent to the caller through {@link PeerResponseCodec#encodeFailure}.
          */
         CompletionStage<byte[]> handle(PeerCallType call, byte[] content);
     }

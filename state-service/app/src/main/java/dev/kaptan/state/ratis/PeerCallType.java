@@ -16,10 +16,11 @@ enum PeerCallType {
     /** Asks a peer for its member list. */
     MEMBERS,
     /**
-     * Tells a member that the sender has started and wants to join; it forwards this to the leader.
+     * Asks any member to let the newly started sender join. That member sends {@link #ADMIT} to the
+     * leader.
      */
     JOIN,
-    /** Asks the leader to admit a member. */
+    /** Asks the leader to add a newly started member to the Raft configuration. */
     ADMIT,
     /** Asks the leader to change the membership. */
     CHANGE,

@@ -42,7 +42,7 @@ final class PeerClient implements AutoCloseable {
                 CallOptions.DEFAULT.withStreamTracerFactory(trafficMeter.clientTracerFactory());
     }
 
-    /** Requests a member's current term, which it returns immediately in any state. */
+    /** Requests a member's Raft term. Any running member answers this immediately. */
     CompletableFuture<Long> term(String address, Duration timeout) {
         return call(address, PeerCallType.TERM, EMPTY_PAYLOAD, timeout)
                 .thenApply(response -> PeerResponseCodec.read(response).number());
@@ -54,8 +54,8 @@ final class PeerClient implements AutoCloseable {
      */
     CompletableFuture<byte[]> call(
             String address, PeerCallType call, byte[] content, Duration timeout) {
-        // Start in the root context; otherwise gRPC would cancel this call when the inbound call
-        // ends.
+        // Use gRPC's root context. Otherwise this outbound call would be cancelled when the inbound
+        // call that triggered it ends.
         var outer = Context.ROOT.attach();
         try {
             return start(address, call, content, timeout);

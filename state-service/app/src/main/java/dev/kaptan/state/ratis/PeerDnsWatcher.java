@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Reconnects to a member whose host name now resolves to a different IP address, as with a replaced
- * Pod. gRPC resolves a name only after a failed attempt, and at most every 30 seconds. An attempt
- * at an unresponsive address takes another 30 seconds to fail.
+ * Pod. gRPC alone is too slow: it resolves a name again only after a failed connection attempt,
+ * which can take 30 seconds, and at most every 30 seconds.
  */
 final class PeerDnsWatcher {
 
@@ -33,9 +33,6 @@ final class PeerDnsWatcher {
     /** The last resolved addresses of each {@code host:port}; empty if it never resolved. */
     private final Map<String, Set<InetAddress>> known = new HashMap<>();
 
-    /**
-     * @param executor runs blocking work
-     */
     PeerDnsWatcher(
             RaftGroupView raft,
             PeerClient peers,
@@ -47,7 +44,7 @@ final class PeerDnsWatcher {
         this.executor = executor;
     }
 
-    /** Runs until interrupted. */
+    /** Resolves the peers' host names periodically until the thread is interrupted. */
     void run() {
         try {
             while (true) {

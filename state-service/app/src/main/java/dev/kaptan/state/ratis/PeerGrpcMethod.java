@@ -9,7 +9,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * The only gRPC method on the peer port besides Raft's own. Its request and response are raw bytes.
+ * Defines the gRPC method that carries every {@link PeerCallType}, on the same port as Raft's own
+ * messages. Its request and response are raw bytes.
  */
 final class PeerGrpcMethod {
 

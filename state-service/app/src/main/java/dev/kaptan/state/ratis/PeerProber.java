@@ -23,7 +23,7 @@ final class PeerProber {
         this.trafficMeter = trafficMeter;
     }
 
-    /** Runs until interrupted. */
+    /** Probes the peers periodically until the thread is interrupted. */
     void run() {
         try {
             while (true) {

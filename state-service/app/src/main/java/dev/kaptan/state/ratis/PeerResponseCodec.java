@@ -32,7 +32,7 @@ final class PeerResponseCodec {
             case ReplicatedLogException log
                     when log.reason() == ReplicatedLogException.Reason.NO_SPACE -> {
                 out.tag(NO_SPACE);
-                // Older Kaptan versions expect a message after this tag.
+                // Also send the error message, which older Kaptan versions expect.
                 out.text(String.valueOf(log.getMessage()));
             }
             case MembershipException membership -> {

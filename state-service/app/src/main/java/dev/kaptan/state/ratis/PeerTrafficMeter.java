@@ -12,8 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the bytes on the peer port and of calls to other peers. Ratis does not expose its
- * connections, so the leader's traffic is counted by message.
+ * Counts the bytes that this member exchanges with its peers. Ratis does not expose its outbound
+ * connections, so a leader's replication traffic is counted from message sizes.
  */
 final class PeerTrafficMeter implements PeerTrafficStats {
 
@@ -44,7 +44,7 @@ final class PeerTrafficMeter implements PeerTrafficStats {
         listeners.forEach(each -> each.onFailure(member));
     }
 
-    /** Counts a message from this leader to a follower. Its size is computed for sending anyway. */
+    /** Counts a message from this leader to a follower. */
     void recordSent(MessageLite message) {
         sent.add(message.getSerializedSize());
     }

@@ -33,10 +33,10 @@ final class PeerTransport {
 
     private PeerTransport() {}
 
-    /** Ratis looks up a transport by its type name, which must equal the class name. */
+    /** The Ratis type of this transport. Ratis requires its name to equal its class name. */
     static final class PeerRpcType implements RpcType {
 
-        // Ratis instantiates this class reflectively from the property value.
+        // Ratis calls this constructor reflectively.
         public PeerRpcType() {}
 
         @Override

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * This member's in-flight proposals. Ratis stores the proposer ID and call ID in every entry, so a
- * member recognizes its own proposals when its state machine applies them.
+ * Tracks the log entries that this member has proposed and not yet applied. Ratis stores a proposer
+ * ID and a call ID in every entry, so a member recognizes its own entries when it applies them.
  */
 final class PendingProposals<R> {
 
@@ -29,8 +29,10 @@ final class PendingProposals<R> {
     private volatile boolean closed;
 
     /**
-     * @param delayedExecutor runs the delayed scan for expired proposals, which is cheaper than a
-     *     timer per proposal
+     * Creates an empty set of proposals.
+     *
+     * @param delayedExecutor runs one scan for expired proposals after a delay, which is cheaper
+     *     than a timer per proposal
      */
     PendingProposals(Executor delayedExecutor) {
         this.delayedExecutor = delayedExecutor;
@@ -40,7 +42,7 @@ final class PendingProposals<R> {
         return proposer;
     }
 
-    /** Registers a proposal. It always completes, at the latest shortly after its deadline. */
+    /** Registers a proposal. If it gets no result, it fails shortly after its deadline. */
     Proposal<R> register(RaftPeerId leader, long term, Deadline deadline) {
         var proposal = new Proposal<R>(calls.incrementAndGet(), leader, term, deadline);
         pending.put(proposal.callId(), proposal);
@@ -69,8 +71,9 @@ final class PendingProposals<R> {
     }
 
     /**
-     * Fails the proposals sent to earlier leaders once an entry of {@code term} is applied.
-     * Everything that those leaders committed has been applied by then (Raft section 5.4).
+     * Fails the proposals that were sent to earlier leaders. Call this when the first entry of a
+     * new term is applied: any of them that was committed has been applied by then (Raft section
+     * 5.4).
      */
     void onNewTerm(long term, @Nullable RaftPeerId leader) {
         for (var proposal : pending.values()) {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An entry that this member has proposed. The result comes from this member's own state machine,
- * regardless of the leader, and is never serialized.
+ * A log entry that this member has proposed. Its result comes from this member's own state machine,
+ * so it is never sent over the network.
  *
  * @param callId identifies the proposal within this member
  * @param leader the leader that was asked to append it
- * @param term this member's term at that time
+ * @param term this member's term when it made the proposal
  * @param deadline when the caller times out
  * @param result completes with null if that leader did not append the entry, so that it may be
  *     proposed again
@@ -25,7 +25,7 @@ record Proposal<R>(
         Deadline deadline,
         CompletableFuture<@Nullable ApplyResult<R>> result) {
 
-    /** The result of applying an entry. {@code value} is null for internal log entries. */
+    /** The result of applying an entry. {@code value} is null for a {@link MemberRoster} update. */
     record ApplyResult<R>(@Nullable R value) {}
 
     Proposal(long callId, RaftPeerId leader, long term, Deadline deadline) {
@@ -40,10 +40,7 @@ record Proposal<R>(
         result.completeExceptionally(failure);
     }
 
-    /**
-     * Fails the proposal because its leader is gone and a later leader's entries were applied
-     * without it.
-     */
+    /** Fails the proposal because the leader changed before the entry was committed. */
     void failWithLeaderLost() {
         fail(ReplicatedLogException.leaderLost());
     }

@@ -22,7 +22,7 @@ final class ProposedEntry implements Message {
         return content;
     }
 
-    /** Called just before the entry is appended. From then on it may be committed. */
+    /** Records that Ratis is about to append the entry, after which it may be committed. */
     void markAppended() {
         appended = true;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Sends entries to the leader. The result comes from this member's own state machine, when that
- * applies the entry.
+ * Sends log entries to the leader. An entry's result is available once this member's own state
+ * machine has applied it.
  */
 final class Proposer<R> {
 
@@ -24,9 +24,6 @@ final class Proposer<R> {
     private final RatisStateMachineAdapter<R> adapter;
     private final Executor executor;
 
-    /**
-     * @param executor runs blocking work
-     */
     Proposer(
             RaftGroupView raft,
             LocalRatisClient client,
@@ -43,16 +40,14 @@ final class Proposer<R> {
     }
 
     /**
-     * Blocks for the result. Returns null if the leader did not append the entry, so that it may be
-     * proposed again.
+     * Sends an entry to the leader and blocks until it is applied. Returns null if the leader did
+     * not append it, in which case it may be proposed again.
      */
     Proposal.@Nullable ApplyResult<R> append(byte[] entry, RaftPeerId leader, Deadline deadline) {
         return deadline.await(submit(entry, leader, deadline));
     }
 
-    /**
-     * Completes with null if the leader did not append the entry, so that it may be proposed again.
-     */
+    /** Like {@link #append}, but returns a future immediately. */
     CompletableFuture<Proposal.@Nullable ApplyResult<R>> submit(
             byte[] entry, RaftPeerId leader, Deadline deadline) {
         var proposal = proposals.register(leader, raft.term(), deadline);
@@ -77,7 +72,7 @@ final class Proposer<R> {
 
     private void handleOutcome(Proposal<R> proposal, AppendOutcome outcome) {
         switch (outcome) {
-            // This member's own state machine delivers the result.
+            // A committed proposal completes later, when this member applies the entry.
             case COMMITTED -> {}
             case NOT_APPENDED -> proposal.notAppended();
             case OPEN -> executor.execute(() -> awaitUncertainOutcome(proposal));
@@ -112,8 +107,8 @@ final class Proposer<R> {
     }
 
     /**
-     * Waits for the proposal's result. Fails it when an entry of a later term is applied or its
-     * deadline passes.
+     * Waits for a proposal that may or may not be in the log. Fails it when its deadline passes or
+     * an entry of a later term is applied.
      */
     private void awaitUncertainOutcome(Proposal<R> proposal) {
         try {

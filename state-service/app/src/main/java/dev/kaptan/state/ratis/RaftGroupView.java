@@ -75,13 +75,13 @@ record RaftGroupView(RaftServer.Division division) {
         return division.getRaftConf().getLogEntryIndex();
     }
 
-    /** Returns whether no membership change is pending that could still be rolled back. */
+    /** Returns whether the membership is committed, with no change in progress. */
     boolean isConfigurationStable() {
         var conf = division.getRaftConf();
         return conf.getPreviousPeers().isEmpty() && conf.getLogEntryIndex() <= commitIndex();
     }
 
-    /** Returns whether this member can acknowledge entries on its own. */
+    /** Returns whether this is the only member and so can commit entries on its own. */
     boolean isSingleMember() {
         var conf = division.getRaftConf();
         return conf.getCurrentPeers().size() == 1
@@ -91,8 +91,8 @@ record RaftGroupView(RaftServer.Division division) {
     }
 
     /**
-     * Returns whether the agreeing members form a majority; during a membership change, of both
-     * configurations (Raft section 6).
+     * Returns whether the members that match {@code agreed} form a majority. During a membership
+     * change, they must do so in both the old and new configuration (Raft section 6).
      */
     boolean hasQuorum(Predicate<RaftPeerId> agreed) {
         var conf = division.getRaftConf();
@@ -110,8 +110,8 @@ record RaftGroupView(RaftServer.Division division) {
     }
 
     /**
-     * Returns all members with their reachable addresses. During a membership change these come
-     * from the old configuration.
+     * Returns all members with their addresses. During a membership change, returns those of the
+     * old configuration.
      */
     List<RaftPeer> addressablePeers() {
         var conf = division.getRaftConf();
@@ -129,10 +129,7 @@ record RaftGroupView(RaftServer.Division division) {
         return known == null ? null : known.getAddress();
     }
 
-    /**
-     * Returns a no-leader exception if there is no leader, since that is more informative than the
-     * given failure.
-     */
+    /** Returns a no-leader exception if there is no leader, otherwise the given exception. */
     ReplicatedLogException preferNoLeader(ReplicatedLogException e) {
         return leader() == null ? ReplicatedLogException.noLeader(e) : e;
     }

@@ -24,11 +24,12 @@ import java.util.zip.CRC32C;
 
 /**
  * Backs up the Ratis files that have no checksum: {@code raft-meta} (term and vote) and {@code
- * raft-meta.conf} (members). Also records an applied index, which reveals a truncated log.
+ * raft-meta.conf} (members). Also records an applied index, so that a truncated log can be
+ * detected.
  *
- * <p>Two slots are written alternately, so a torn write leaves the previous backup intact. Slot
- * format: magic, length, payload (sequence number and applied index as varints, then the two
- * length-prefixed files), and a CRC-32C of all preceding bytes.
+ * <p>The backup file has two slots that are written alternately, so a torn write leaves the
+ * previous backup intact. Slot format: magic, length, payload (sequence number and applied index as
+ * varints, then the two length-prefixed files), and a CRC-32C of all preceding bytes.
  */
 final class RaftMetadataBackup implements AutoCloseable {
 
@@ -38,8 +39,8 @@ final class RaftMetadataBackup implements AutoCloseable {
     private static final int FRAME_BYTES = MAGIC.length + Integer.BYTES + Integer.BYTES;
 
     /**
-     * Added to a restored term so that no vote is cast twice (Raft section 5.2). Exceeds the number
-     * of elections possible since the last backup.
+     * The amount added to a restored term, so that this member never votes twice in one term (Raft
+     * section 5.2). It exceeds the number of elections possible since the last backup.
      */
     private static final long TERM_SAFETY_MARGIN = 1_000;
 
@@ -54,9 +55,7 @@ final class RaftMetadataBackup implements AutoCloseable {
     private record BackupRecord(
             long sequence, long applied, byte[] metadata, byte[] configuration) {}
 
-    /**
-     * @param group the directory of the Raft group, which need not exist yet
-     */
+    /** Loads the backup from a Raft group's directory, which need not exist yet. */
     RaftMetadataBackup(Path group) throws IOException {
         metadata = group.resolve("current").resolve("raft-meta");
         configuration = group.resolve("current").resolve("raft-meta.conf");
@@ -74,9 +73,9 @@ final class RaftMetadataBackup implements AutoCloseable {
     }
 
     /**
-     * Restores the metadata files that differ from the backup, which may be corrupt or newer. A
-     * restored configuration is updated from the log; a restored term is advanced so that no vote
-     * is cast twice.
+     * Restores each metadata file that differs from its backup, because it may be corrupt. It may
+     * also just be newer: Ratis then updates the configuration from the log, and the term is
+     * advanced so that this member never votes twice in one term.
      */
     void repair() throws IOException {
         var backupRecord = last;
@@ -220,7 +219,7 @@ final class RaftMetadataBackup implements AutoCloseable {
         return content.length == 0 && before != null ? before : content;
     }
 
-    /** Returns an empty array if the file does not exist. */
+    /** Returns the file's bytes, or an empty array if it does not exist. */
     private static byte[] content(Path file) throws IOException {
         return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     }

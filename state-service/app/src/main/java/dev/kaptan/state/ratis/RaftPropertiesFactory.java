@@ -34,7 +34,7 @@ final class RaftPropertiesFactory {
         transport(properties, settings);
         log(properties, settings);
         elections(properties, settings.transport() == null);
-        // Callers retry by themselves, so a long-lived retry cache would only waste heap.
+        // Keep Ratis' retry cache short-lived. Callers handle retries, so it only wastes heap.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(1));
         return properties;
     }
@@ -48,10 +48,10 @@ final class RaftPropertiesFactory {
         RaftConfigKeys.Rpc.setType(properties, PEERS);
         GrpcConfigKeys.Server.setHost(properties, transport.listen().getHostString());
         GrpcConfigKeys.Server.setPort(properties, transport.listen().getPort());
-        // Send to followers without delay; the command queue already batches entries.
+        // Send entries to followers without delay, because CommandQueue already batches writes.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
-        // Retry a follower every 10 ms at first, then every 100 ms. The default starts at 1 ms and
-        // later takes five seconds to notice its return.
+        // Retry an unreachable follower every 10 ms at first, then every 100 ms. By default, Ratis
+        // backs off from 1 ms to 5 s and is slow to notice that a follower is back.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,50, 100ms,1000");
     }
 
@@ -61,10 +61,11 @@ final class RaftPropertiesFactory {
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, segment);
         // Cache only one closed log file in the heap instead of six.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
-        // Do not log the commit index, which would add an entry and a disk sync to every write.
+        // Do not record the commit index in the Raft log. That would add an entry and a disk sync
+        // to every write.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // Snapshots are triggered by log size (see {@link SnapshotDirectory}), and each is followed
-        // by a purge.
+        // Disable Ratis' automatic snapshots. SnapshotTrigger takes them instead and purges the log
+        // after each.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
@@ -73,8 +74,8 @@ final class RaftPropertiesFactory {
     }
 
     /**
-     * Sets the election timeouts: long for a single member, which never loses its leader, and
-     * otherwise short enough to detect a dead leader within two seconds.
+     * Sets the election timeouts. They are long for a single-member cluster, which never loses its
+     * leader. Otherwise they detect a dead leader within two seconds.
      */
     private static void elections(RaftProperties properties, boolean singleMember) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(singleMember ? 20_000 : 800));

@@ -28,7 +28,8 @@ final class RatisMembership implements MembershipOperations {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Limits the wait for a change to be applied locally; a removed member may never receive it.
+     * How long to wait until this member applies a membership change. A removed member may never
+     * receive the change.
      */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -40,7 +41,8 @@ final class RatisMembership implements MembershipOperations {
     private final Duration timeout;
 
     /**
-     * @param barrier waits until this member has caught up with the leader
+     * Creates the operations. {@code barrier} blocks until this member has caught up with the
+     * leader.
      */
     RatisMembership(
             LeaderClient leaderClient,
@@ -123,7 +125,7 @@ final class RatisMembership implements MembershipOperations {
         return response;
     }
 
-    /** Waits until this member's own member list shows the change. */
+    /** Waits until this member has applied the membership change that was just made. */
     private void catchUp() {
         try {
             barrier.accept(Deadline.in(CATCH_UP_TIMEOUT));

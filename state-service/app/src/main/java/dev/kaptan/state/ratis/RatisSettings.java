@@ -11,11 +11,11 @@ import java.util.List;
  * The settings of a Raft log member. Once the directory holds a log, that log defines the
  * membership, and {@code members} only lists peers to contact.
  *
- * @param directory directory of the log and the snapshots
+ * @param directory the directory of the log and the snapshots
  * @param clusterToken distinguishes clusters; members of another cluster are rejected
  * @param self this member's name, one of {@code members}
- * @param segmentBytes size of a log file, which is preallocated so that appends never allocate
- * @param snapshotBytes log bytes after which the next snapshot is due
+ * @param segmentBytes the size of each preallocated log file
+ * @param snapshotBytes the number of log bytes after which the next snapshot is due
  * @param requestTimeout how long an append may take
  * @param clientUrls the URLs at which clients reach this member
  * @param transport the peer transport, or null for a member that never has peers
@@ -79,19 +79,15 @@ public record RatisSettings(
         return transport != null && transport.tls() != null ? "https://" : "http://";
     }
 
-    /** A member's name and peer address ({@code host:port}; unused in a single-member cluster). */
+    /** A member's name and {@code host:port} for peers. A single member's address is unused. */
     public record Peer(String name, String address) {}
 
-    /**
-     * The peer port settings.
-     *
-     * @param tls null for plaintext
-     */
+    /** The settings of the peer port. {@code tls} is null for plaintext. */
     public record TransportSettings(InetSocketAddress listen, @Nullable PeerTls tls) {}
 
     /**
-     * PEM files for peer TLS: the certificate used as both server and client, its key, and the CA
-     * of all peers.
+     * The PEM files for peer TLS: this member's certificate for both server and client use, its
+     * key, and the CA of all peers.
      */
     public record PeerTls(Path certificate, Path key, Path ca) {}
 }

@@ -59,7 +59,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     private volatile @Nullable RaftPeerId leader;
     private volatile long appliedTerm;
 
-    /** Accessed only by the apply thread. */
+    /** When the applied index was last backed up. Used only by the thread that applies entries. */
     private long backedUpAt = System.nanoTime();
 
     RatisStateMachineAdapter(
@@ -81,7 +81,8 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
             throws IOException {
         super.initialize(server, group, raftStorage);
-        // Move to RUNNING explicitly; otherwise Ratis would install snapshots in an endless loop.
+        // Move Ratis' life cycle to RUNNING. Otherwise it would install snapshots in an endless
+        // loop.
         getLifeCycle()
                 .startAndTransition(() -> {
                     var directory = raftStorage.getStorageDir();
@@ -131,8 +132,7 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         advanceTerm(position.getTerm());
         var response = stateMachine.apply(entry.getLogData().toByteArray());
         updateLastAppliedTermIndex(position);
-        // Advance the applied index before responding, so that it always covers acknowledged
-        // writes.
+        // Advance the applied index before completing the write, so that a later read sees it.
         indexTracker.advance(position.getIndex());
         proposals.onApplied(entry.getClientId(), entry.getCallId(), response);
         backUpMetadataIfDue();
@@ -148,7 +148,10 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         indexTracker.advance(index);
     }
 
-    /** Snapshots are written separately; this only tells Ratis how far it may purge. */
+    /**
+     * Returns the latest snapshot's index, which tells Ratis how far it may purge the log. {@link
+     * SnapshotTrigger} writes the snapshots.
+     */
     @Override
     public long takeSnapshot() {
         var latest = storage.getLatestSnapshot();
@@ -176,7 +179,10 @@ final class RatisStateMachineAdapter<R> extends BaseStateMachine {
         backUpMetadata(true);
     }
 
-    /** Called once Ratis has persisted the configuration, before any later entry is applied. */
+    /**
+     * Backs up the new Raft configuration and notifies the listener. Ratis calls this after
+     * persisting the configuration and before applying later entries.
+     */
     @Override
     public void notifyConfigurationChanged(
             long term, long index, RaftConfigurationProto configuration) {

@@ -14,10 +14,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Closes a Raft group's log and stops threads that Ratis itself would wait on for too long.
+ * The thread group of one Ratis server. Used on close to stop the threads that Ratis would
+ * otherwise wait for too long.
  *
- * <p>Thread names do not distinguish members with the same name in one JVM. The thread group does,
- * because threads inherit it from the thread that creates the server.
+ * <p>Thread names cannot identify a server's threads, because members in one JVM may share a name.
+ * The thread group can, because all of them inherit it from the thread that creates the server.
  */
 final class RatisThreadGroup {
 
@@ -55,8 +56,8 @@ final class RatisThreadGroup {
     }
 
     /**
-     * Blocks until the group is closed, even if another thread is closing it; Ratis would return
-     * immediately with log files still open. Waits for other threads for at most {@link #TIMEOUT}.
+     * Closes the Raft group and waits up to {@link #TIMEOUT} until it is closed. If another thread
+     * is already closing it, Ratis alone would return while the log files are still open.
      */
     void close(RaftServer.Division division) {
         stopEvictor();
@@ -70,13 +71,11 @@ final class RatisThreadGroup {
     }
 
     /**
-     * Stops the cache eviction thread and waits for it, which takes at most one eviction. Must run
-     * before the log is closed.
+     * Stops Ratis' cache eviction thread and waits for it to exit. Must run before the log is
+     * closed.
      *
-     * <p>{@code SegmentedRaftLog.close} joins that thread while holding the log's lock, and the
-     * interrupted thread needs the same lock if it has something to evict. The two would deadlock
-     * (Ratis 3.3; seen in a member that was stopped while catching up). When stopped earlier, the
-     * thread can take the lock and exit.
+     * <p>In Ratis 3.3, {@code SegmentedRaftLog.close} joins that thread while holding the log's
+     * lock. If the thread has something to evict, it needs the same lock and the two deadlock.
      */
     private void stopEvictor() {
         for (var thread : named("-cacheEviction-AwaitToRun")) {
@@ -90,7 +89,7 @@ final class RatisThreadGroup {
     }
 
     /**
-     * Arranges that closing the log need not wait for its writer thread. Returns immediately.
+     * Interrupts Ratis' log writer thread, in the background, once the log is closed.
      *
      * <p>That thread checks only once a second whether it should stop (Ratis 3.3). A closed log
      * accepts no entries, so an idle writer has nothing left to write. A busy writer is not
@@ -139,7 +138,7 @@ final class RatisThreadGroup {
             if (found < threads.length) {
                 return Arrays.stream(threads, 0, found);
             }
-            // The array may have been too small.
+            // A full array may have cut off some threads, so retry with a larger one.
             threads = new Thread[threads.length * 2];
         }
     }

@@ -17,8 +17,8 @@ final class ReadBarrier {
     private static final byte[] EMPTY_PAYLOAD = {};
 
     /**
-     * The timeout of a read index request. Exceeds the leader's quorum check, so an unresponsive
-     * leader has been replaced before the retry.
+     * The timeout for requesting a read index from the leader. It is slightly longer than the
+     * leader's own timeout for confirming the index with a quorum.
      */
     private static final Duration LEADER_CALL_TIMEOUT = ReadIndexResolver.TIMEOUT.plusMillis(500);
 
@@ -31,6 +31,8 @@ final class ReadBarrier {
     private final CoalescedCall<Long> readIndexFromLeader;
 
     /**
+     * Creates a barrier.
+     *
      * @param executor runs blocking work
      * @param requireOperational throws if this member's log has stopped
      */
@@ -51,14 +53,16 @@ final class ReadBarrier {
     }
 
     /**
-     * Returns the shared call that determines the read index on the leader, for local and follower
-     * reads.
+     * Returns the call that determines the read index while this member is the leader. Concurrent
+     * local and follower reads share it.
      */
     CoalescedCall<Long> readIndexAsLeader() {
         return readIndexAsLeader;
     }
 
-    /** Blocks and retries until the deadline. */
+    /**
+     * Blocks until this member has applied every acknowledged entry. Retries until the deadline.
+     */
     void await(Deadline deadline) {
         if (raft.isSingleMember()) {
             indexTracker.await(raft.commitIndex(), deadline);
@@ -76,10 +80,11 @@ final class ReadBarrier {
         }
     }
 
-    /** Like {@link #await}, but uses a thread only if the first attempt is not enough. */
+    /** Like {@link #await}, but asynchronous. Occupies a thread only if it must wait or retry. */
     CompletableFuture<Void> awaitAsync(Deadline deadline) {
         if (raft.isSingleMember()) {
-            // Former members may have acknowledged entries that are not applied here yet.
+            // Even a single member must wait: removed members may have acknowledged entries that it
+            // has not applied yet.
             return whenApplied(raft.commitIndex(), deadline);
         }
         requireOperational.run();

@@ -13,12 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Determines the index that a linearizable read must see (Raft section 8; Ongaro's thesis, section
- * 6.4): the leader's commit index, provided that it was still the leader after the read began.
+ * 6.4). This is the leader's commit index, provided that it was still the leader after the read
+ * began. Ratis' own check is not used, because without a leader lease it responds without asking a
+ * majority.
  *
- * <p>Proof: a majority was in the leader's term after the read began. A later leader needs the
- * votes of a majority in a later term. One member belongs to both majorities, and terms never
- * decrease. So no other leader had acknowledged anything when the read began. This class replaces
- * Ratis' own check, which responds without a majority when it has no lease.
+ * <p>The leader checks that a majority is still in its term. A later leader needs the votes of a
+ * majority in a later term. The two majorities overlap and terms never decrease, so no later leader
+ * had acknowledged anything when the read began.
  */
 final class ReadIndexResolver {
 
@@ -34,8 +35,8 @@ final class ReadIndexResolver {
     }
 
     /**
-     * Returns the read index. Fails with, or throws, {@link ReplicatedLogException} if no quorum
-     * confirms it.
+     * Returns the read index. If no quorum confirms this leader, throws {@link
+     * ReplicatedLogException} or fails the future with it.
      */
     CompletableFuture<Long> confirm() {
         long term = raft.term();
@@ -61,7 +62,7 @@ final class ReadIndexResolver {
         var majority = new CompletableFuture<Void>();
         var others = raft.otherVoters();
         if (others.isEmpty()) {
-            // The other voters were removed after the quorum check above.
+            // A concurrent membership change removed the other voters, so there is nobody to ask.
             return CompletableFuture.failedFuture(ReplicatedLogException.timeout(null));
         }
         var silent = new AtomicInteger(others.size());

@@ -17,6 +17,8 @@ final class RetryingAppender<R> {
     private final Duration timeout;
 
     /**
+     * Creates an appender.
+     *
      * @param requireOperational throws {@link ReplicatedLogException} if this member's log has
      *     stopped
      * @param executor runs blocking work
@@ -56,7 +58,7 @@ final class RetryingAppender<R> {
                                         : CompletableFuture.completedFuture(value(response)));
     }
 
-    /** Appends an entry and blocks if this member is the leader; otherwise fails with NO_LEADER. */
+    /** Like {@link #append}, but fails with NO_LEADER unless this member is the leader. */
     R appendAsLeader(byte[] entry) {
         requireWritable();
         return value(appendLocally(entry));
@@ -74,12 +76,15 @@ final class RetryingAppender<R> {
         return response;
     }
 
-    /** Appends an entry and blocks, without the disk space check. */
+    /** Like {@link #append}, without the disk space check. */
     R propose(byte[] entry) {
         return propose(entry, Deadline.in(timeout));
     }
 
-    /** Checks for a stopped log first, because clients can retry that error on another member. */
+    /**
+     * Throws if the log has stopped or the disk is full. Reports a stopped log first, because
+     * clients can retry that error on another member.
+     */
     private void requireWritable() {
         requireOperational.run();
         diskSpace.requireSpace();

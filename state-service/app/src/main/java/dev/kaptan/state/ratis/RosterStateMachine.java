@@ -15,13 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Wraps the application's state machine to add the {@link MemberRoster}. Applies internal log
- * entries and writes the roster ahead of the application's snapshots. Entries and snapshots from
+ * Wraps the store's state machine to also replicate the {@link MemberRoster}. Roster updates are
+ * log entries that the store never sees, and each snapshot starts with the roster. Snapshots from
  * early versions have no roster.
  */
 final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.ApplyResult<R>> {
 
-    /** The first byte of an internal log entry. No command starts with it. */
+    /** The first byte of a log entry that updates the roster. No store command starts with it. */
     private static final int INTERNAL_TAG = 0x7f;
 
     private static final int PUT = 1;
@@ -50,7 +50,7 @@ final class RosterStateMachine<R> implements ReplicatedStateMachine<Proposal.App
         return internalEntry(REMOVE, peer).toByteArray();
     }
 
-    /** Applies an entry. The result's value is null for an internal entry. */
+    /** Applies an entry. For a roster update, the result's value is null. */
     @Override
     public Proposal.ApplyResult<R> apply(byte[] entry) {
         if (entry.length == 0 || entry[0] != INTERNAL_TAG) {

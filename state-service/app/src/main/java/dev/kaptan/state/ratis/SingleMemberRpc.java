@@ -21,15 +21,15 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 
 /**
- * The transport of a member without peers. It opens no port and starts no thread, which saves half
- * a second at startup and a second Netty instance.
+ * The Ratis transport of a member without peers. It opens no port and starts no thread, which saves
+ * half a second at startup and avoids loading Ratis' copy of Netty.
  */
 final class SingleMemberRpc implements RaftServerRpc {
 
-    /** Ratis looks up a transport by its type name, which must equal the class name. */
+    /** The Ratis type of this transport. Ratis requires its name to equal its class name. */
     static final class SingleMemberRpcType implements RpcType {
 
-        // Ratis instantiates this class reflectively from the property value.
+        // Ratis calls this constructor reflectively.
         public SingleMemberRpcType() {}
 
         @Override

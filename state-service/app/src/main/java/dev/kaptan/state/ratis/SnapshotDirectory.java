@@ -65,9 +65,9 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Restores the state machine from the newest snapshot and returns the position that it covers,
-     * or null if there is none. If that snapshot is corrupt, falls back to an older one, provided
-     * the log has every later entry.
+     * Restores the state machine from the newest snapshot. Returns the term and index of the last
+     * entry in it, or null if there is no snapshot. If that snapshot is corrupt, falls back to an
+     * older one, provided the log has every later entry.
      *
      * @param log the available log files, or null to accept only the newest snapshot
      */
@@ -133,8 +133,8 @@ final class SnapshotDirectory {
     }
 
     /**
-     * Rewrites a wrong MD5 file of the snapshot in use and deletes unreadable ones. One unreadable
-     * MD5 file would make Ratis ignore all snapshots.
+     * Corrects the restored snapshot's MD5 file and deletes unreadable MD5 files of other
+     * snapshots. One unreadable MD5 file would make Ratis ignore all snapshots.
      */
     private static void repairDigests(
             SnapshotCandidate used, MD5Hash hash, List<SnapshotCandidate> all) throws IOException {

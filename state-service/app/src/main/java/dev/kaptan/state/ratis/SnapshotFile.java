@@ -60,9 +60,9 @@ final class SnapshotFile {
     }
 
     /**
-     * Restores the state machine from the file, and throws an exception naming the file if it is
-     * corrupt. The MD5 digest, otherwise needed only by Ratis, is computed in parallel because it
-     * takes as long.
+     * Restores the state machine from the file and returns the file's MD5, which Ratis needs. The
+     * MD5 is computed in parallel, because it takes as long as the restore. If the file is corrupt,
+     * throws an exception that names it.
      */
     static MD5Hash read(Path file, TermIndex covered, ReplicatedStateMachine<?> stateMachine)
             throws IOException {

@@ -3,14 +3,14 @@ package dev.kaptan.state.ratis;
 import java.time.Duration;
 
 /**
- * Decides when the next snapshot is due: as soon as any limit is reached since the last one. The
- * byte limit bounds replay time and log size, the entry limit bounds the cost of many small writes,
- * and the interval bounds the log of a quiet member.
+ * The limits that trigger a snapshot, each counted since the last one. The byte limit bounds replay
+ * time and log size, the entry limit bounds the cost of many small writes, and the interval bounds
+ * the log of a quiet member.
  *
- * @param bytes log bytes; raised to the size of the last snapshot, so that snapshots never dominate
- *     disk writes
- * @param entries log entries
- * @param interval time since the last snapshot, if anything was logged
+ * @param bytes the limit on log bytes; the size of the last snapshot applies if it is larger, so
+ *     that snapshots never dominate disk writes
+ * @param entries the limit on log entries
+ * @param interval the limit on time, which applies only if anything was logged
  */
 public record SnapshotPolicy(long bytes, long entries, Duration interval) {
 
@@ -25,8 +25,8 @@ public record SnapshotPolicy(long bytes, long entries, Duration interval) {
     }
 
     /**
-     * Creates a policy with the given byte limit, etcd's {@code --snapshot-count} of entries and a
-     * one-hour interval.
+     * Creates a policy with the given byte limit, etcd's default {@code --snapshot-count} as the
+     * entry limit, and a one-hour interval.
      */
     public static SnapshotPolicy ofBytes(long bytes) {
         return new SnapshotPolicy(bytes, DEFAULT_ENTRIES, DEFAULT_INTERVAL);

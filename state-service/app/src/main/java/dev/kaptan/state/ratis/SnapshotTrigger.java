@@ -21,9 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /**
- * Takes a snapshot whenever the policy requires one, so that restarts replay little and snapshots
- * never dominate disk writes. The state is captured on the apply thread, which is free, and written
- * on a separate thread.
+ * Takes a snapshot whenever the {@link SnapshotPolicy} requires one. The thread that applies
+ * entries captures the state, which is cheap, and a separate thread writes it.
  */
 final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener, AutoCloseable {
 
@@ -47,12 +46,15 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     private final AtomicReference<@Nullable CompletableFuture<Void>> requested =
             new AtomicReference<>();
 
-    /** This and the next field are accessed only by the apply thread. */
+    /**
+     * The log bytes since the last snapshot. Only the thread that applies entries uses this and the
+     * next field.
+     */
     private long bytes;
 
     private long since;
 
-    /** Written only by the apply thread. */
+    /** The log entries since the last snapshot. Written only by the thread that applies them. */
     private final AtomicLong entries = new AtomicLong();
 
     private final AtomicBoolean writing = new AtomicBoolean();
@@ -73,8 +75,8 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     }
 
     /**
-     * Requests a snapshot at the next applied entry. The future completes when it is written, or
-     * fails with {@link ReplicatedLogException}.
+     * Requests a snapshot after the next applied entry. The future completes when the snapshot is
+     * written, or fails with {@link ReplicatedLogException}.
      */
     CompletableFuture<Void> request() {
         var written = new CompletableFuture<Void>();
@@ -82,7 +84,7 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
         return written;
     }
 
-    /** Returns whether entries were applied that no complete snapshot covers. */
+    /** Returns whether any applied entry is missing from the last completed snapshot. */
     boolean hasNewEntries() {
         return entries.get() > 0 || writing.get() || failed;
     }
@@ -91,8 +93,7 @@ final class SnapshotTrigger implements RatisStateMachineAdapter.AppliedListener,
     public void applied(
             TermIndex position, int entryBytes, SnapshotDirectory snapshots, LogPurger purge) {
         bytes += entryBytes;
-        // Ignores the empty entries that Raft and this log write themselves, so an idle member
-        // takes no snapshots.
+        // Do not count empty housekeeping entries, so that an idle member takes no snapshots.
         entries.addAndGet(entryBytes == 0 ? 0 : 1);
         var demand = requested.getAndSet(null);
         if (demand == null && !isDue()) {

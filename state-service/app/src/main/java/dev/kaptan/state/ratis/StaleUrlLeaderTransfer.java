@@ -9,17 +9,15 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 
 /**
- * Transfers leadership away from a leader whose advertised peer URL is stale. Its URL was changed
- * but it has not been restarted there, so it reaches its peers but they cannot forward requests to
+ * Transfers leadership away from a leader whose peer URL was changed but which has not been
+ * restarted at the new URL. Such a leader reaches its peers, but they cannot forward requests to
  * it. It stays leader if no other member can take over.
  */
 final class StaleUrlLeaderTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleUrlLeaderTransfer.class);
 
-    /**
-     * The interval between reachability checks; long enough for the member to connect to itself.
-     */
+    /** The interval between attempts to reach this member at its advertised address. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final RaftGroupView raft;
@@ -27,9 +25,7 @@ final class StaleUrlLeaderTransfer {
     private final MembershipCoordinator coordinator;
     private final String address;
 
-    /**
-     * @param address the address on which this member listens
-     */
+    /** Creates the task. {@code address} is the peer address on which this member listens. */
     StaleUrlLeaderTransfer(
             RaftGroupView raft,
             PeerClient peers,
@@ -48,7 +44,7 @@ final class StaleUrlLeaderTransfer {
     void run() throws InterruptedException {
         for (boolean first = true; raft.isLeaderReady() && raft.isAlive(); first = false) {
             var expected = raft.addressOf(raft.self());
-            // The advertised address may be another name for the same listener.
+            // Stop if this member is reachable at its advertised address, which may be an alias.
             if (expected == null || expected.equals(address) || peers.isConnected(expected)) {
                 return;
             }

@@ -6,9 +6,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A signal that is retained if it arrives while no thread is waiting. Ratis' own signal is lost in
- * that case, so an entry appended between the check for entries and the wait is delayed until the
- * next heartbeat.
+ * Wakes the thread that sends entries to a follower, even if the signal arrives before that thread
+ * starts waiting. Ratis' own signal is lost in that case, which delays the entry until the next
+ * heartbeat.
  */
 final class StickySignal extends AwaitForSignal {
 

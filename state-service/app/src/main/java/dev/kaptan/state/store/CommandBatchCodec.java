@@ -9,10 +9,7 @@ import dev.kaptan.state.mvcc.StoreCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Encodes a batch of commands that share one log entry, and so one disk sync, by concatenating
- * them.
- */
+/** Encodes several commands as one log entry, so that they share one disk sync. */
 final class CommandBatchCodec {
 
     private CommandBatchCodec() {}

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Implements group commit. Commands that arrive while entries are being synced to disk share the
- * next entry. The caller that finds a free slot sends the whole queue. A command that is alone in
- * its entry completes on the apply thread, so a single client causes no thread switch.
+ * Batches commands into log entries (group commit). Commands that arrive while earlier entries are
+ * being synced to disk share the next entry. If few enough entries are in flight, the submitting
+ * thread sends the queued commands itself. A single client therefore causes no thread switch.
  */
 final class CommandQueue {
 
-    /** The number of in-flight entries, enough to keep the disk busy. */
+    /** The maximum number of log entries in flight; two keep the disk busy. */
     private static final int SLOTS = 2;
 
     /**
@@ -34,8 +34,8 @@ final class CommandQueue {
     private static final int BATCH_BYTES = 1 << 20;
 
     /**
-     * How long a command may wait in the queue: etcd's request timeout. The log has its own timeout
-     * for the entry.
+     * How long a command may wait in the queue, equal to etcd's request timeout. Once the command
+     * is sent, the log's own timeout applies.
      */
     private static final long QUEUE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(7);
 
@@ -50,8 +50,10 @@ final class CommandQueue {
     private final Semaphore slots = new Semaphore(SLOTS);
 
     /**
+     * Creates a queue.
+     *
      * @param log submits an entry, like {@link ReplicatedLog#submit}
-     * @param executor sends the next batch when a slot becomes free while commands are waiting
+     * @param executor sends the waiting commands when an earlier batch completes
      * @param nanoClock a clock like {@link System#nanoTime}
      */
     CommandQueue(
@@ -71,8 +73,8 @@ final class CommandQueue {
     }
 
     /**
-     * Returns the outcome of an applied command; fails with the log's exception. The future may
-     * complete on the apply thread, so continuations must be fast.
+     * Queues a command. The future fails if the log does. It may complete on the thread that
+     * applies entries, so its callbacks must be fast.
      */
     CompletableFuture<CommandOutcome> submit(StoreCommand command) {
         var pendingCommand =
@@ -101,8 +103,8 @@ final class CommandQueue {
     }
 
     /**
-     * Frees the slot and completes the batch: on the apply thread for a lone command with an empty
-     * queue, otherwise on the executor.
+     * Completes a batch's futures and lets the next batch be sent. Runs on the executor, unless the
+     * batch has one command and the queue is empty.
      */
     private void onBatchComplete(
             List<PendingCommand> batch, long begin, Future<List<CommandOutcome>> ended) {
@@ -121,7 +123,7 @@ final class CommandQueue {
         }
     }
 
-    /** Sends commands that have arrived since the last check of the queue. */
+    /** Sends the queued commands, unless too many entries are already in flight. */
     private void sendRemaining() {
         if (!queue.isEmpty() && slots.tryAcquire()) {
             runOnExecutor(this::sendBatch);

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch of commands executed in a {@link StagedChanges}, with the outcomes to return once the
- * changes are published. The PostgreSQL engine publishes it after its database transaction has
- * committed.
+ * A batch of commands that have been executed but are not yet visible, with their outcomes. The
+ * PostgreSQL engine publishes the batch after its database transaction has committed.
  */
 public record StagedBatch(
         StagedChanges stagedChanges, List<StoreCommand> commands, List<CommandOutcome> outcomes) {
 
     /**
-     * Returns the commands that change neither keys nor leases but that listeners on all members
-     * must see, encoded for {@link StoreStateMachine#publish(StagedChanges, List)}.
+     * Returns the successful alarm, auth and token commands, encoded. Other members cannot infer
+     * them from key or lease changes, and receive them through {@link
+     * StoreStateMachine#publish(StagedChanges, List)}.
      */
     public List<byte[]> announcements() {
         var announcements = new ArrayList<byte[]>(0);

@@ -45,8 +45,8 @@ public final class StateStore {
     }
 
     /**
-     * Like {@link #execute}, but returns immediately. The future may complete on the apply thread,
-     * so continuations must be fast and must not block.
+     * Like {@link #execute}, but returns a future immediately. It may complete on the thread that
+     * applies entries, so its callbacks must be fast and must not block.
      */
     public CompletableFuture<CommandOutcome.Succeeded> submit(StoreCommand command) {
         return commands.submit(command).thenApply(StateStore::unwrap);
@@ -58,9 +58,9 @@ public final class StateStore {
     }
 
     /**
-     * Executes several commands in their own entry and returns their outcomes in order. They bypass
-     * the queue, where they might wait until this member has lost and regained leadership and the
-     * decision is stale.
+     * Executes commands in one log entry if this member is the leader, and returns their outcomes
+     * in order. Bypasses the command queue, because a leader's decision could become stale while it
+     * waits there.
      */
     public List<CommandOutcome> executeAsLeader(List<StoreCommand> commands) {
         var commandStats = stateMachine.activity();
@@ -80,8 +80,8 @@ public final class StateStore {
     }
 
     /**
-     * Returns a linearizable view that reflects every acknowledged command. Blocks for a quorum if
-     * there are peers.
+     * Returns a linearizable view, which reflects every acknowledged command. In a multi-member
+     * cluster, blocks until a quorum responds.
      */
     public ReadView read() {
         log.barrier();
@@ -99,9 +99,9 @@ public final class StateStore {
     }
 
     /**
-     * Returns this member's applied state, which may lag behind the others. Waits once after
-     * startup to catch up with a quorum: until then the member has only its last snapshot, whose
-     * data, users and permissions may be arbitrarily old.
+     * Returns this member's local state, which may lag behind the others. The first call after
+     * startup waits for a quorum, because until then the data and permissions come from a snapshot
+     * that may be arbitrarily old.
      */
     public ReadView readSerializable() {
         catchUp();
@@ -115,7 +115,7 @@ public final class StateStore {
                 : readAsync();
     }
 
-    /** Blocks for a quorum read, unless one has already succeeded. */
+    /** Blocks until this member has caught up with a quorum at least once since startup. */
     public void catchUp() {
         if (!caughtUp) {
             read();
@@ -135,7 +135,7 @@ public final class StateStore {
         return stateMachine.store();
     }
 
-    /** Returns the commit index. Its distance from the applied index is the apply lag. */
+    /** Returns the index of the last committed log entry, which may not be applied yet. */
     public long committedIndex() {
         return log.committedIndex();
     }
@@ -144,7 +144,7 @@ public final class StateStore {
         return stateMachine.activity();
     }
 
-    /** Returns false once reads and writes are impossible until this member is restarted. */
+    /** Returns false if this member must be restarted before it can serve reads and writes. */
     public boolean isOperational() {
         return log.isOperational();
     }

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  */
 public final class StoreStateMachine implements ReplicatedStateMachine<List<CommandOutcome>> {
 
-    /** Receives state machine events on the apply thread. Must not block. */
+    /** Receives state machine events on the thread that applies log entries. Must not block. */
     public interface ApplyListener {
         /** Called when all changes up to {@code revision} are visible. */
         void onApplied(MvccStore store, long revision);
@@ -100,7 +100,7 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
                 commands.stream().map(each -> execute(stagedChanges, each)).toList());
     }
 
-    /** Publishes a staged batch. Nothing else may have been published since it was started. */
+    /** Makes a staged batch visible. The store must not have changed since {@link #plan}. */
     public void publish(StagedBatch stagedBatch) {
         store.publish(stagedBatch.stagedChanges());
         for (int i = 0; i < stagedBatch.commands().size(); i++) {
@@ -121,7 +121,10 @@ public final class StoreStateMachine implements ReplicatedStateMachine<List<Comm
         notifyApplied();
     }
 
-    /** Passes announcements of other members to the listeners, without changing the store. */
+    /**
+     * Passes other members' {@link StagedBatch#announcements} to the listeners, without changing
+     * the store.
+     */
     public void deliverAnnouncements(List<byte[]> announcements) {
         for (var encoded : announcements) {
             for (var command : CommandBatchCodec.decode(encoded)) {

@@ -2,10 +2,7 @@ package dev.kaptan.state.watch;
 
 import dev.kaptan.state.mvcc.KeyRange;
 
-/**
- * A watch on one key range. All events before {@code pending} have been delivered or do not match
- * it.
- */
+/** A watch on one key range, with the first revision at which it has undelivered events. */
 public final class RangeWatch {
 
     static final long NONE_PENDING = Long.MAX_VALUE;
@@ -13,7 +10,7 @@ public final class RangeWatch {
     private final KeyRange range;
     private final long firstRevision;
 
-    /** Guarded by the hub's lock. */
+    /** The first revision with undelivered events. Guarded by the {@link WatchHub}'s lock. */
     private long pending;
 
     RangeWatch(KeyRange range, long firstRevision, long pending) {
@@ -35,7 +32,10 @@ public final class RangeWatch {
         return revision >= firstRevision;
     }
 
-    /** Marks a revision as pending. Returns whether nothing was pending before. */
+    /**
+     * Records that a revision has events for this watch. Returns true if it had no undelivered
+     * events before.
+     */
     boolean mark(long revision) {
         boolean first = pending == NONE_PENDING;
         pending = Math.min(pending, revision);

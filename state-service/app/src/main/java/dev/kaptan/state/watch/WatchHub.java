@@ -13,11 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Registers watches and, for every applied revision, marks the affected ones as pending and signals
- * their subscribers. The events stay in the store's history.
+ * Notifies subscribers when a new revision has events for their watches. It records only the first
+ * unread revision of each watch; the events stay in the store's history.
  *
- * <p>Invariant, under the lock: up to {@code published}, a watch has no unread event before its
- * pending revision.
+ * <p>Invariant, under the lock: a watch has no unread event before that revision, among the
+ * revisions up to {@code published}.
  */
 public final class WatchHub implements StoreStateMachine.ApplyListener {
 
@@ -27,7 +27,10 @@ public final class WatchHub implements StoreStateMachine.ApplyListener {
     private long published;
 
     /**
-     * @param signal called on the apply thread whenever events become pending; must not block
+     * Creates a subscriber.
+     *
+     * @param signal called when its watches have new events, on the thread that applies log
+     *     entries; must not block
      */
     public WatchSubscriber subscribe(Runnable signal) {
         return new WatchSubscriber(this, signal);
@@ -68,8 +71,9 @@ public final class WatchHub implements StoreStateMachine.ApplyListener {
             if (store == currentStore && store.compactedRevision() <= published + 1) {
                 markAffected(store, revision, due);
             } else {
-                // A snapshot replaced the history, or new revisions were compacted immediately.
-                // Mark all watches, including those waiting for a future revision.
+                // The new events are unavailable, because a snapshot replaced the history or they
+                // were already compacted. Wake all watches, even those waiting for a future
+                // revision.
                 index.forAll((watch, subscriber) ->
                         mark(watch, subscriber, watch.from(published + 1), due));
             }

@@ -8,15 +8,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The consumer of any number of watches. It is signalled when events are pending, and then collects
- * the pending reads.
+ * A group of watches with one consumer. The consumer is signalled when there are new events, and
+ * then calls {@link #take} to learn which watches must read them.
  */
 public final class WatchSubscriber implements AutoCloseable {
 
     private final WatchHub hub;
     private final Runnable signal;
 
-    /** Both sets are guarded by the hub's lock. */
+    /**
+     * The subscriber's watches. This and the next set are guarded by the {@link WatchHub}'s lock.
+     */
     private final Set<RangeWatch> watches = new LinkedHashSet<>();
 
     private final Set<RangeWatch> marked = new LinkedHashSet<>();
@@ -27,9 +29,9 @@ public final class WatchSubscriber implements AutoCloseable {
     }
 
     /**
-     * The reads that are pending for a subscriber.
+     * The watches of a subscriber that have unread events.
      *
-     * @param upTo the last revision to read; every event up to it is accounted for
+     * @param upTo the last revision to read; the other watches have no unread events up to it
      */
     public record PendingReads(long upTo, List<PendingRead> reads) {}
 
@@ -64,7 +66,7 @@ public final class WatchSubscriber implements AutoCloseable {
         });
     }
 
-    /** Returns and clears the reads that became pending since the last call. */
+    /** Returns the watches that have gained unread events since the last call. */
     public PendingReads take() {
         return hub.locked(() -> {
             var reads = new ArrayList<PendingRead>(marked.size());
@@ -87,8 +89,8 @@ public final class WatchSubscriber implements AutoCloseable {
     }
 
     /**
-     * Marks the revision as pending and returns whether the watch had none before. Called with the
-     * hub's lock held.
+     * Records that a revision has events for the watch. Returns true if it had no unread events
+     * before. Called with the {@link WatchHub}'s lock held.
      */
     boolean mark(RangeWatch watch, long revision) {
         if (!watch.includes(revision)) {

@@ -6,7 +6,10 @@ import org.springframework.data.repository.Repository;
 
 import java.util.Optional;
 
-/** Repository for the single row of users, roles and alarms. The row exists once there are any. */
+/**
+ * Repository for the single row that holds all users, roles and alarms. The row is absent until one
+ * of them is created.
+ */
 interface AdminStateRepository extends Repository<AdminStateRow, Boolean> {
 
     @Query("SELECT * FROM administration WHERE batch > :batch")

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Appends a batch: takes the lock shared by all instances, catches up, stages the changes, writes
- * the rows and commits. The replica publishes them after the commit. Not thread-safe.
+ * Appends a batch of commands in one transaction: takes the lock shared by all instances, catches
+ * up with their writes, executes the commands, writes the rows and commits. The changes become
+ * visible in memory after the commit. Not thread-safe.
  *
- * <p>If the response to a commit is lost, the commit may or may not have happened. The next
- * transaction that holds the lock can tell, because the earlier one has ended by then: either an
- * entry with its ID exists at its index, or it never will.
+ * <p>If the response to a commit is lost, the outcome is unknown. The next transaction that gets
+ * the lock resolves it: by then, the batch's log entry either exists or never will.
  */
 final class BatchAppender {
 

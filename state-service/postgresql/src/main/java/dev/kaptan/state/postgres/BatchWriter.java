@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Executes the SQL of an append. The statements are handwritten because each round trip to the
- * database delays all writers.
+ * Executes the SQL that appends a batch. The statements are handwritten to minimize round trips,
+ * each of which delays all writers.
  */
 final class BatchWriter {
 
     /**
-     * Two statements in one round trip. They cannot be merged: a statement sees only what was
-     * committed when it began, and it may then wait for the lock.
+     * Takes the append lock and reads the newest log entry, in one round trip. A single statement
+     * would not see rows that were committed while it waited for the lock.
      */
     private static final String LOCK =
             "SELECT pg_advisory_xact_lock(?); SELECT index, id, revision, compacted FROM batch"

@@ -36,7 +36,7 @@ class DatabaseConfiguration extends AbstractJdbcConfiguration {
         return new JdbcTransactionManager(dataSource);
     }
 
-    /** Fixes the dialect so that startup need not query the database for it. */
+    /** Sets the SQL dialect explicitly, so that startup need not query the database for it. */
     @Bean
     @Override
     public JdbcDialect jdbcDialect(NamedParameterJdbcOperations operations) {

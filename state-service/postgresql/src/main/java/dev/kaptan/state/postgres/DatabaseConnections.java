@@ -13,8 +13,8 @@ import java.util.Properties;
 final class DatabaseConnections {
 
     /**
-     * One connection each for appends, read barriers, catch-ups, lease renewals, lease expiry and
-     * row cleanup.
+     * The pool size: one connection each for appends, linearizable reads, catching up, lease
+     * renewals, lease expiry and row cleanup.
      */
     private static final int POOL_SIZE = 6;
 
@@ -43,8 +43,9 @@ final class DatabaseConnections {
     }
 
     /**
-     * Limits every client-side and server-side wait to about the request timeout. A transaction
-     * whose client is gone must not keep the lock that all writers need.
+     * Returns JDBC properties that limit every client-side and server-side wait to about the
+     * request timeout. Otherwise a dead client's transaction could keep the lock that all writers
+     * need.
      */
     private static Properties properties(PostgresSettings settings) {
         Duration timeout = settings.requestTimeout();

@@ -11,9 +11,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Retries while the database is unreachable, up to the request timeout. A database restart is then
- * a pause for clients, not an error. After a longer outage, every call gets a single attempt until
- * one succeeds.
+ * Retries database calls for up to the request timeout, so that a database restart only delays
+ * clients. After a longer outage, calls fail without retrying until one succeeds.
  */
 final class DatabaseRetry {
 
@@ -28,10 +27,7 @@ final class DatabaseRetry {
         this.timeout = timeout;
     }
 
-    /**
-     * Runs the work with retries. An attempt that throws a database exception must have had no
-     * effect.
-     */
+    /** Runs the work with retries. It must have no effect if it throws a database exception. */
     <T> T withRetries(Supplier<T> work) {
         long deadline = System.nanoTime() + timeout.toNanos();
         for (; ; ) {

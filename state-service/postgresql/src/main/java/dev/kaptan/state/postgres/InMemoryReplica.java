@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The in-memory copy of the tables, and the last log entry applied to it. It advances entry by
- * entry, so every revision is published in order. Only one thread advances it at a time.
+ * This instance's in-memory copy of the database tables. Applies log entries in order, on one
+ * thread at a time.
  */
 final class InMemoryReplica {
 
@@ -49,10 +49,7 @@ final class InMemoryReplica {
         return applied.index();
     }
 
-    /**
-     * Returns a lease's granted TTL, or null if this instance, which may lag, does not know the
-     * lease.
-     */
+    /** Returns a lease's granted TTL, or null if this possibly stale copy lacks the lease. */
     @Nullable Long leaseTtlSeconds(long id) {
         return stateMachine.store().view().leaseTtlSeconds(id);
     }
@@ -90,8 +87,8 @@ final class InMemoryReplica {
     }
 
     /**
-     * Returns whether the tables still hold everything after the applied entry. Compaction may have
-     * removed some of it, and a database restored from a backup has a different history.
+     * Returns whether the tables still hold every change since the last applied entry. Compaction
+     * may have removed some, and a database restored from a backup has a different history.
      */
     private boolean canCatchUpIncrementally(LogEntryRow newest) {
         if (applied.index() < 0) {
@@ -111,7 +108,7 @@ final class InMemoryReplica {
         return samePast && newest.compacted() <= applied.revision();
     }
 
-    /** Returns the announcements after the applied entry; none during the initial load. */
+    /** Returns the broadcast commands since the last applied entry, or none at the initial load. */
     private List<byte[]> pendingAnnouncements() {
         return applied.index() < 0
                 ? List.of()
@@ -152,8 +149,8 @@ final class InMemoryReplica {
     }
 
     /**
-     * Loads the store at the compacted revision. Superseded rows before it may not have been swept
-     * yet.
+     * Loads the store as of the compacted revision. Skips superseded rows that {@link RowSweeper}
+     * has not deleted yet.
      */
     private MvccStore base(long compacted) {
         if (compacted == 0) {

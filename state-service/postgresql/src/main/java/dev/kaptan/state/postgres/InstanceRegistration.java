@@ -14,9 +14,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * The state that an instance holds for the life of one database connection: its unique name, its
- * LISTEN subscription, its heartbeat and, if it holds the lock, leadership. The database releases
- * all of it when the connection ends for any reason.
+ * An instance's registration, tied to one database connection: the lock on its name, its LISTEN
+ * subscription, its heartbeat and possibly the leader lock. The database releases the locks when
+ * the connection ends for any reason.
  */
 final class InstanceRegistration implements AutoCloseable {
 
@@ -42,7 +42,7 @@ final class InstanceRegistration implements AutoCloseable {
         this.self = self;
         this.connection = DatabaseConnections.openSession(database.settings());
         this.jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
-        // A heartbeat need not survive a crash, because the next one replaces it.
+        // Commit heartbeats asynchronously. If a crash loses one, the next one replaces it.
         jdbc.sql("SET synchronous_commit = off").update();
     }
 

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps this instance registered and follows the other instances' appends, on every notification
- * and every heartbeat. Reconnects when its connection breaks.
+ * Keeps this instance registered in the database. Catches up with other instances' writes on every
+ * notification and heartbeat, and reconnects when the connection breaks.
  */
 final class InstanceSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSession.class);
 
-    /** How long to wait for the name's lock, which a killed instance's session may still hold. */
+    /**
+     * How long to wait for the lock on this instance's name, which the session of a killed
+     * predecessor may still hold.
+     */
     private static final Duration NAME_CLAIM_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -35,8 +38,10 @@ final class InstanceSession implements AutoCloseable {
     private @Nullable Thread thread;
 
     /**
-     * @param tryCatchUp catches up with the tables if it can do so promptly, and returns whether it
-     *     did
+     * Creates a session.
+     *
+     * @param tryCatchUp applies other instances' writes; returns false if it could not start
+     *     promptly
      */
     InstanceSession(PostgresDatabase database, BooleanSupplier tryCatchUp) {
         this.database = database;
@@ -130,7 +135,10 @@ final class InstanceSession implements AutoCloseable {
         return instanceRegistration;
     }
 
-    /** Runs until this session is closed or the connection breaks. */
+    /**
+     * Sends heartbeats and applies other instances' writes until this session is closed or the
+     * connection breaks.
+     */
     private void followLog(InstanceRegistration instanceRegistration) throws SQLException {
         long interval = database.settings().pollInterval().toNanos();
         long nextBeat = System.nanoTime() + interval;

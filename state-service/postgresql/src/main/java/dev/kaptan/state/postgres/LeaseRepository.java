@@ -44,8 +44,8 @@ interface LeaseRepository extends Repository<LeaseRow, Long> {
     int renewAll();
 
     /**
-     * Marks overdue leases as expired. A concurrent renewal either comes first and keeps the lease,
-     * or comes later and fails.
+     * Marks overdue leases as expired. A concurrent renewal either commits first and keeps the
+     * lease alive, or fails.
      */
     @Modifying
     @Query(

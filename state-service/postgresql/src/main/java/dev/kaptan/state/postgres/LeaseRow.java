@@ -8,7 +8,7 @@ import org.springframework.data.relational.core.mapping.Table;
 /**
  * A lease row.
  *
- * @param batch the log entry that last granted or revoked it
+ * @param batch the index of the log entry that last granted or revoked the lease
  */
 @Table("lease")
 record LeaseRow(@Id long id, long ttl, long batch, boolean revoked) {

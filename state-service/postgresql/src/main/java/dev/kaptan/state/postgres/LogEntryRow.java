@@ -5,6 +5,6 @@ import org.springframework.data.relational.core.mapping.Table;
 
 import java.util.UUID;
 
-/** A log entry, with the store's revision and compacted revision after it. */
+/** A log entry row, with the revision and compacted revision that the entry resulted in. */
 @Table("batch")
 record LogEntryRow(@Id long index, UUID id, long revision, long compacted) {}

@@ -55,8 +55,8 @@ final class PostgresDatabase implements AutoCloseable {
     }
 
     /**
-     * Runs work in a transaction in which each statement sees everything committed before it began,
-     * so a lock can be taken first.
+     * Runs work in a READ COMMITTED transaction, so that statements after taking a lock see
+     * everything that its previous holder wrote.
      */
     <T> T write(Supplier<T> work) {
         return writing.execute(status -> work.get());

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.sql.SQLException;
 
 /**
- * The storage engine for one of any number of instances on a PostgreSQL schema. It stores nothing
- * on the local host.
+ * The storage engine that keeps its data in a PostgreSQL schema, which any number of instances can
+ * share. It stores nothing on the local host.
  */
 public record PostgresEngine(PostgresSettings settings) implements StorageEngine {
 
-    /** Throws {@link DatabaseException} if the database is unusable. */
+    /**
+     * Connects and loads the store. Throws {@link DatabaseException} if the database is unusable.
+     */
     @Override
     public RunningEngine start(StoreStateMachine stateMachine) throws IOException {
         var database = open();
@@ -35,7 +37,7 @@ public record PostgresEngine(PostgresSettings settings) implements StorageEngine
         try {
             return new PostgresDatabase(settings);
         } catch (RuntimeException e) {
-            // The pool, the migration and the repositories each throw their own exception types.
+            // Wrap any exception: the pool, Flyway and Spring Data each throw their own types.
             throw new DatabaseException(e);
         }
     }

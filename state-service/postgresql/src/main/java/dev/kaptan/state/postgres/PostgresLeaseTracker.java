@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks lease expiry in a table column, using the database's clock. Any instance can renew a
- * lease, and the leader expires it. Concurrent keep-alives share one statement. Keep-alives within
- * {@link #SLACK} of the last renewal are skipped, and expiry is delayed by as much.
+ * lease, but only the leader expires it. Concurrent keep-alives share one statement. A keep-alive
+ * shortly after the last renewal is not written; to compensate, expiry is delayed by the same time
+ * ({@link #SLACK}).
  */
 final class PostgresLeaseTracker implements LeaseTracker {
 
@@ -30,7 +31,7 @@ final class PostgresLeaseTracker implements LeaseTracker {
     /** The fraction of a lease's TTL, capped at one second, by which its expiry may be late. */
     private static final double SLACK = 0.1;
 
-    /** Renewal times are not pruned while there are fewer than about this many. */
+    /** The number of cached renewal times below which the cache is never pruned. */
     private static final int CLEANUP_THRESHOLD = 1_000;
 
     private final LeaseRepository rows;
@@ -98,8 +99,8 @@ final class PostgresLeaseTracker implements LeaseTracker {
     }
 
     /**
-     * Returns a lease's TTL. Catches up if the lease is unknown, because another instance may have
-     * just granted it.
+     * Returns a lease's TTL. If the lease is unknown, first catches up with the database, because
+     * another instance may have just granted it.
      */
     private @Nullable Long ttl(long id) {
         var known = replica.leaseTtlSeconds(id);

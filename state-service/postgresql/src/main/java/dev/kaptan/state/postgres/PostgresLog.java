@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The log of one of the instances that share a schema. The tables are the source of truth, and the
- * in-memory store follows them.
+ * The replicated log of an instance that shares a PostgreSQL schema with others. The tables are the
+ * source of truth, and the in-memory store follows them.
  */
 final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
 
@@ -41,8 +41,8 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
     private final Thread sweeping;
 
     /**
-     * Held while the replica changes. Appends hold it during their whole transaction, since the
-     * database admits one appending instance at a time anyway. Reads never take it.
+     * Guards changes to the {@link InMemoryReplica}; reads of it need no lock. An append holds it
+     * for its whole transaction, since the database allows only one append at a time anyway.
      */
     private final ReentrantLock replicaLock = new ReentrantLock();
 
@@ -107,9 +107,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return CompletableFuture.runAsync(this::barrier, Thread::startVirtualThread);
     }
 
-    /**
-     * The tables are always durable, so this only deletes the rows that compaction has superseded.
-     */
+    /** Deletes the rows that compaction made obsolete. The tables need no snapshot. */
     @Override
     public void snapshot() {
         retry.withRetries(() -> {
@@ -118,7 +116,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         });
     }
 
-    /** Instances join and leave on their own, so the membership cannot be changed by calls. */
+    /** Rejects all membership changes, because instances join and leave on their own. */
     @Override
     public MembershipOperations membership() {
         return MembershipOperations.fixed();
@@ -164,7 +162,7 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return leases;
     }
 
-    /** Catches up if the lock is available within a short wait. Returns whether it was. */
+    /** Catches up with the database. Returns false if {@code replicaLock} stays busy for 20 ms. */
     private boolean tryCatchUp() {
         try {
             if (!replicaLock.tryLock(20, TimeUnit.MILLISECONDS)) {

@@ -50,7 +50,7 @@ record PostgresProperties(
         }
     }
 
-    /** Omits the password so that it is never logged. */
+    /** Returns the settings without the password, so that it is never logged. */
     @Override
     public String toString() {
         return "PostgresProperties[url=%s, username=%s, schema=%s, pollInterval=%s]"

@@ -23,7 +23,7 @@ public record PostgresSettings(
         Duration requestTimeout,
         Duration pollInterval) {
 
-    /** Omits the password so that it is never logged. */
+    /** Returns the settings without the password, so that it is never logged. */
     @Override
     public String toString() {
         return "PostgresSettings[" + url + ", schema " + schema + ", name " + name + "]";

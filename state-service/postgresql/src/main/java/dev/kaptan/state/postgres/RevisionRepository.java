@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Repository of key changes. Rows are never updated. */
 interface RevisionRepository extends Repository<RevisionRow, RevisionRow.RevisionId> {
 
-    /** Streams rows from the connection. Read the stream within a transaction and close it. */
+    /** Streams the rows of a revision range. Read and close the stream within a transaction. */
     @Query(
             "SELECT * FROM revision WHERE revision > :after AND revision <= :upTo"
                     + " ORDER BY revision, ordinal")
@@ -28,7 +28,8 @@ interface RevisionRepository extends Repository<RevisionRow, RevisionRow.Revisio
     int deleteSuperseded(long after, long upTo);
 
     /**
-     * Deletes tombstones. Call it after {@link #deleteSuperseded} has deleted the rows before them.
+     * Deletes the rows that record key deletions. Call {@link #deleteSuperseded} first, or the
+     * keys' older rows would reappear.
      */
     @Modifying
     @Query("DELETE FROM revision WHERE revision >= :after AND revision < :before AND deleted")

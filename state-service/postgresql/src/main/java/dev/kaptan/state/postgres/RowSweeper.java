@@ -6,7 +6,7 @@ package dev.kaptan.state.postgres;
  */
 final class RowSweeper {
 
-    /** The number of revisions swept per transaction. */
+    /** The number of revisions whose obsolete rows are deleted in one transaction. */
     private static final int REVISIONS_PER_STEP = 2_000;
 
     /** The number of log entries kept. An instance that lags further reloads the whole store. */
@@ -28,7 +28,7 @@ final class RowSweeper {
         this.announcements = database.repository(BroadcastCommandRepository.class);
     }
 
-    /** Propagates database exceptions. Steps completed before the failure stay committed. */
+    /** Deletes obsolete rows. If a database exception is thrown, earlier steps stay committed. */
     void sweep() {
         var newest = batches.newest();
         for (long swept = clusters.read().swept(); swept < newest.compacted(); ) {

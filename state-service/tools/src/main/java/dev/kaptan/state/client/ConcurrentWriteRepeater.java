@@ -7,7 +7,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Repeats a write many times, concurrently enough that the store can batch the disk syncs. */
+/**
+ * Repeats a write many times from concurrent callers, so that the store can batch its disk syncs.
+ */
 record ConcurrentWriteRepeater(long count) {
 
     private static final int CONCURRENCY = 64;

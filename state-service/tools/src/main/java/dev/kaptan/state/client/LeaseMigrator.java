@@ -10,12 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Migrates the leases that keys are attached to. Each is granted in the target with its original ID
- * and full TTL, so a lease may expire later than it would have, but never earlier.
+ * Copies the leases of migrated keys to the target store. Each keeps its ID and restarts with its
+ * full TTL, so it may expire later than in the source, but never earlier.
  */
 final class LeaseMigrator {
 
-    /** The TTL granted for a lease that has expired in the source since its keys were read. */
+    /** The TTL to grant in the target store if the lease has already expired in the source. */
     private static final long MIN_TTL_SECONDS = 1;
 
     private final MigrationStoreClient source;
@@ -52,7 +52,7 @@ final class LeaseMigrator {
         try {
             target.leases().leaseGrant(desired);
         } catch (StatusRuntimeException e) {
-            // The lease already exists from an earlier attempt.
+            // Ignore FAILED_PRECONDITION: an earlier migration attempt already granted the lease.
             if (e.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
                 throw e;
             }

@@ -20,7 +20,9 @@ import java.util.function.Consumer;
 /** The source or target store of a migration. */
 final class MigrationStoreClient {
 
-    /** As a key, the lowest possible key; as a range end, "all keys from the start key onwards". */
+    /**
+     * A single zero byte. As a key, it is the lowest one; as a range end, it means no upper bound.
+     */
     static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     private static final int PAGE_SIZE = 200;

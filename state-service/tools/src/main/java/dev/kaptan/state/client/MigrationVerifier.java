@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Iterator;
 
 /**
- * Compares target and source key by key. Detects copy errors as well as later writes to the source.
- * A key may exist only in the target if its lease has expired in the source.
+ * Compares a migration's target store with its source, key by key, to detect copy errors and later
+ * writes to the source. A key with a lease may be missing from the source, because it may have
+ * expired there.
  */
 final class MigrationVerifier {
 
@@ -23,8 +24,8 @@ final class MigrationVerifier {
     }
 
     /**
-     * Returns the number of keys in the target. Throws {@link MigrationException} at the first
-     * difference.
+     * Compares the stores and returns the number of keys in the target. Throws {@link
+     * MigrationException} at the first difference.
      */
     long run() {
         var expected = source.iterator(source.revision());

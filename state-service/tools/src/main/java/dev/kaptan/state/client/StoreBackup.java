@@ -29,7 +29,7 @@ public final class StoreBackup {
     }
 
     /**
-     * Writes a temporary file, verifies it, and only then renames it.
+     * Backs up a running store. The file gets its final name only after it is verified.
      *
      * @throws IOException if the stream is interrupted or the data is corrupt; no file is left
      *     behind
@@ -65,10 +65,7 @@ public final class StoreBackup {
         }
     }
 
-    /**
-     * A backup contains Secrets, so the file is readable only by its owner from the moment it is
-     * created.
-     */
+    /** Writes the backup to a file that only its owner can read, because it contains Secrets. */
     private static void write(BackupSource source, Path target) throws IOException {
         Files.deleteIfExists(target);
         OwnerOnlyFiles.create(target);

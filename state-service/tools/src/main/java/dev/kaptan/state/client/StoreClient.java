@@ -29,9 +29,7 @@ import java.util.stream.Collectors;
 /** Holds the gRPC channels to a store's members for the duration of one command. */
 public final class StoreClient implements AutoCloseable {
 
-    /**
-     * The status request timeout; allows for a TLS handshake between new processes on a busy host.
-     */
+    /** The timeout of a status request. It allows for a slow TLS handshake on a busy host. */
     static final long STATUS_TIMEOUT_SECONDS = 15;
 
     private final StoreEndpoints endpoints;

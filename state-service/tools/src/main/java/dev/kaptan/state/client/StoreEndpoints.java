@@ -36,8 +36,8 @@ public record StoreEndpoints(List<URI> uris, @Nullable Tls tls) {
     }
 
     /**
-     * Creates endpoints from user-supplied files: only the CA, all three if the store requires
-     * client certificates, or none for plain HTTP.
+     * Creates endpoints from user-supplied PEM files. Pass no files for plain HTTP, only {@code ca}
+     * for TLS, or all three for mutual TLS.
      */
     public static StoreEndpoints of(
             List<URI> uris, @Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {

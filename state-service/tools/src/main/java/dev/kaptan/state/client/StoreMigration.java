@@ -21,8 +21,8 @@ import java.util.function.Consumer;
  * source's, so every copied key gets a higher mod revision than before. Finally it compacts the
  * target, so clients that watch from an older revision get a compaction error and relist.
  *
- * @param maxWrites the maximum number of writes used to raise the revision; the API offers no other
- *     way to do so
+ * @param maxWrites the limit on the dummy writes that raise the target's revision, which the etcd
+ *     API cannot set directly
  * @param overwrite whether keys in the target may be deleted
  */
 public record StoreMigration(
@@ -34,7 +34,7 @@ public record StoreMigration(
 
     public static final long DEFAULT_MAX_WRITES = 1_000_000;
 
-    /** etcd limits a transaction to 128 operations and a request to 1.5 MiB. */
+    /** The maximum number of keys per transaction. etcd allows 128 operations and 1.5 MiB. */
     private static final int BATCH_KEYS = 100;
 
     private static final int BATCH_BYTES = 1 << 20;

@@ -31,9 +31,9 @@ public record StoreStatusReport(List<MemberReport> members) {
      * @param id the member ID as etcdctl prints it
      * @param endpoint its client URL, empty if it never advertised one
      * @param role leader, follower, learner, or unreachable
-     * @param lag log entries that the most advanced member has applied and this one has not
+     * @param lag how many log entries it is behind the most advanced member
      * @param dbBytes the size of its data
-     * @param alarms its alarms, NOSPACE or CORRUPT; UNKNOWN without a quorum
+     * @param alarms its alarms (NOSPACE or CORRUPT), or UNKNOWN if there is no quorum to ask
      * @param problem why it does not respond; empty if it does
      */
     public record MemberReport(
@@ -96,7 +96,7 @@ public record StoreStatusReport(List<MemberReport> members) {
             try {
                 given.put(store.status(uri).getHeader().getMemberId(), uri.toString());
             } catch (StatusRuntimeException silent) {
-                // The member is queried again at its advertised URL.
+                // Skip this endpoint. Its member is queried later at its advertised URL.
             }
         }
         return given;

@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * Replaces several directories under one parent atomically, even across a crash. Each new directory
- * is written as {@code NAME.restoring}. Once the file {@code restore-committed} exists, all of them
- * take effect and {@link #finish} resumes an interrupted replacement; before that, none does.
+ * is first written as {@code NAME.restoring}. Creating the file {@code restore-committed} commits
+ * all of them; if the renames are then interrupted, {@link #finish} completes them.
  *
  * <p>Each old directory is kept as {@code NAME.replaced} until the next replacement.
  *

@@ -7,14 +7,11 @@ import dev.kaptan.state.store.StoreStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * The data directory of a member that is not running: a stopped member, or the last survivor of a
- * cluster.
- */
+/** The data directory of a stopped store member, such as the last survivor of a cluster. */
 public record MemberDataDirectory(Path directory) {
 
     /**
-     * Reads the store with every entry that reached this member.
+     * Rebuilds the store from the member's snapshot and every entry in its log.
      *
      * @throws IOException if the directory is in use, holds no member data or is corrupt
      */

@@ -16,16 +16,16 @@ import java.nio.file.Path;
 public record RestoredClusterState(MvccStore store, String clusterToken) {
 
     /**
-     * The value that the Kubernetes documentation recommends for {@code etcdutl snapshot restore}.
+     * The revision bump that the Kubernetes docs recommend for {@code etcdutl snapshot restore}.
      */
     public static final long DEFAULT_REVISION_BUMP = 1_000_000_000;
 
     /**
-     * Prepares a backup for a new cluster.
+     * Creates the state of a new cluster from a backup. All earlier revisions are compacted, so old
+     * watches end and their clients relist.
      *
-     * @param revisionBump the amount added to the revision. Choose more than the old cluster can
-     *     have written after the backup, so that no resourceVersion is reused. All earlier
-     *     revisions are compacted, so old watches end and relist.
+     * @param revisionBump the amount added to the revision. It must exceed the number of writes
+     *     since the backup, so that no resourceVersion is reused.
      */
     public static RestoredClusterState of(
             MvccStore backup, long revisionBump, String clusterToken) {

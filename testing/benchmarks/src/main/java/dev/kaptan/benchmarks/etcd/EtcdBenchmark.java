@@ -95,7 +95,9 @@ public final class EtcdBenchmark implements Benchmark {
         return IntStream.range(0, members).mapToObj(i -> first + i * PORTS_PER_MEMBER).toList();
     }
 
-    /** Creates a new directory inside the chosen one, or in the system's temporary directory. */
+    /**
+     * Creates a temporary directory in {@code chosen}, or in the default location if that is empty.
+     */
     private static Path directory(String chosen) throws IOException {
         return chosen.isEmpty()
                 ? Files.createTempDirectory(DIRECTORY_PREFIX)

@@ -20,9 +20,7 @@ import java.util.stream.IntStream;
  */
 record EtcdChannels(List<ManagedChannel> channels) implements AutoCloseable {
 
-    /**
-     * @param endpoints a comma-separated list of {@code host:port}
-     */
+    /** Opens connections to {@code endpoints}, a comma-separated list of {@code host:port}. */
     static EtcdChannels open(String endpoints, ConnectionOptions options) throws IOException {
         String[] targets = endpoints.split(",", -1);
         ChannelCredentials credentials = credentials(options);

@@ -41,7 +41,7 @@ final class EtcdWatchFanOutMeasurement implements AutoCloseable {
         return fanOut;
     }
 
-    /** Writes sequentially. Each latency runs until the last watcher has received the event. */
+    /** Sends writes one at a time and measures how long each takes to reach all watchers. */
     ClosedLoopLoad.LoadResult run(Duration time) throws InterruptedException {
         return ClosedLoopLoad.during(
                 time,

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures the memory and CPU usage of full, idle stores, and their restart time after a kill. */
+/**
+ * Measures the memory and CPU usage of idle stores that hold many keys, and their restart time
+ * after a kill.
+ */
 final class IdleStoreMeasurement {
 
     private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
@@ -28,7 +31,8 @@ final class IdleStoreMeasurement {
                     "resident after restart, MB");
 
     /**
-     * @param settling how long the filled stores stay idle before they are measured
+     * Creates a measurement that fills each store, then waits for {@code settling} before
+     * measuring.
      */
     IdleStoreMeasurement(int keys, Duration settling) {
         this.keys = keys;

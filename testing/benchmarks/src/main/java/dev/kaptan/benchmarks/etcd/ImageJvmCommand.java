@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Builds the JVM command that runs the state service as the container image does: with its options
- * and the AOT class cache trained for the store.
+ * Builds the JVM command that runs the state service with the same options and AOT class cache as
+ * the container image.
  *
  * @param lib the directory of the jars
  * @param options JVM options that replace the image's, if not empty
- * @param classCache whether to use the cache, which is created if there is none for these jars
+ * @param classCache whether to use the AOT cache, which is created if it is missing or outdated
  */
 record ImageJvmCommand(Path lib, String options, boolean classCache) {
 

@@ -18,10 +18,10 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
     }
 
     /**
-     * Returns commands for etcd members with default settings, which sync every write before
+     * Returns the commands that start etcd members. By default, etcd syncs every write before
      * acknowledging it.
      *
-     * @param ports the client ports; each member uses the next port for peers
+     * @param ports the client ports; each member's peer port is its client port plus 1
      */
     static List<MemberCommandLine> etcd(Path binary, Path data, List<Integer> ports) {
         String cluster = cluster("etcd", ports);
@@ -50,11 +50,10 @@ record MemberCommandLine(String name, String endpoint, List<String> args) {
     }
 
     /**
-     * Returns commands for members of the locally built state service, with the JVM options of its
-     * container image.
+     * Returns the commands that start members of the locally built state service.
      *
-     * @param java builds the JVM command
-     * @param ports the client ports; each member uses the next two for peers and metrics
+     * @param java builds the JVM command, with the container image's options
+     * @param ports the client ports; each member uses the next two ports for peers and metrics
      */
     static List<MemberCommandLine> state(ImageJvmCommand java, Path data, List<Integer> ports)
             throws IOException, InterruptedException {

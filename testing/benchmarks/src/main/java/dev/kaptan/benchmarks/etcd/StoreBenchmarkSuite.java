@@ -71,7 +71,7 @@ final class StoreBenchmarkSuite {
         return report;
     }
 
-    /** Fills the store and runs every call to warm up the JIT compilers of client and server. */
+    /** Fills the store and sends every type of request, to warm up the client and server JITs. */
     private void prepare(StoreOperations calls) throws InterruptedException {
         calls.clear();
         ClosedLoopLoad.times(StoreOperations.KEYS, WARM_UP_CLIENTS, calls::fill);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Measures one or two stores in alternating rounds, so that background load affects both equally.
- * Reports the medians over the rounds and their ratio.
+ * Reports each store's median over the rounds, and the ratio of the two medians.
  */
 final class StoreComparison {
 
@@ -54,8 +54,8 @@ final class StoreComparison {
         stores.forEach(each -> measured.add(new ArrayList<>()));
         for (int i = 0; i < rounds; i++) {
             for (int j = 0; j < stores.size(); j++) {
-                // Alternate the order, because the second store inherits the first one's dirty
-                // pages.
+                // Alternate which store runs first, because the other must share the disk with its
+                // unflushed writes.
                 int index = (i + j) % stores.size();
                 measured.get(index).add(stores.get(index).measure(round, time));
             }
@@ -83,7 +83,7 @@ final class StoreComparison {
         System.err.println(cells.stream().map(Object::toString).collect(Collectors.joining(" | ")));
     }
 
-    /** Returns the ratio of the medians, and the minimum and maximum ratio over all rounds. */
+    /** Returns the ratio of the two stores' median throughput, with its range over all rounds. */
     private static String ratios(
             List<StoreUnderTest.RoundMeasurement> first,
             List<StoreUnderTest.RoundMeasurement> second) {

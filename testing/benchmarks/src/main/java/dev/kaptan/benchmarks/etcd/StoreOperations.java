@@ -28,7 +28,7 @@ final class StoreOperations {
 
     private final EtcdChannels channels;
 
-    /** The mod revision of the key that each client updates, or 0 before it exists. */
+    /** For each client, the mod revision of the key that it updates, or 0 before the key exists. */
     private final AtomicLongArray revisions;
 
     StoreOperations(EtcdChannels channels, int clients) {
@@ -70,7 +70,7 @@ final class StoreOperations {
         }
     }
 
-    /** Replaces a key if it is unchanged, as an API server does; no other client writes it. */
+    /** Updates the client's own key with a compare-and-swap transaction, as an API server does. */
     void update(int client, int number) {
         ByteString key = ByteString.copyFromUtf8("/benchmark-own/" + client);
         var unchanged =

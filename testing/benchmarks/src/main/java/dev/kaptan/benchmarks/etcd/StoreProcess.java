@@ -32,7 +32,7 @@ final class StoreProcess implements AutoCloseable {
         this.process = launch();
     }
 
-    /** Starts the process without waiting, because it may need other members before it responds. */
+    /** Starts the member without waiting for it, because it may need a quorum to respond. */
     static StoreProcess start(MemberCommandLine command, Path directory) throws IOException {
         return new StoreProcess(command, directory.resolve(command.name() + ".log"));
     }

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Measures the cost of authorization and admission for Pod creation, alternating between namespaces
- * with and without each feature. The Pods are never scheduled.
+ * Measures what authorization and admission add to the cost of creating a Pod. Alternates between
+ * namespaces with and without each feature. The Pods are never scheduled.
  */
 @Command(
         name = "admission",

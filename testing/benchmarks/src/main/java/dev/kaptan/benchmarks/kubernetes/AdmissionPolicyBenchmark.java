@@ -34,8 +34,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures the cost of one admission policy on an in-process API server, by alternating dry-run Pod
- * creations with many policies and with none.
+ * Measures the cost per admission policy on an in-process API server. Alternates between dry-run
+ * Pod creations that match many policies and ones that match none.
  */
 @Command(name = "policies", description = "Cost of one admission policy, in this process")
 public final class AdmissionPolicyBenchmark implements Benchmark {

@@ -34,8 +34,7 @@ enum AdmissionScenario {
     }
 
     /**
-     * Returns whether requests go through RBAC. Otherwise they are sent as an administrator, who
-     * bypasses it.
+     * Returns whether requests are authorized by RBAC. If not, they are sent as an administrator.
      */
     boolean usesRbac() {
         return parts.contains(AdmissionFeature.ROLES);
@@ -77,7 +76,7 @@ enum AdmissionScenario {
         }
     }
 
-    /** Creates the policies for the namespaces that opt in. */
+    /** Creates the admission policies, which apply only to namespaces that opt in with a label. */
     static void createPolicies(RawApiClient api) {
         for (int i = 0; i < POLICY_COUNT; i++) {
             String policy =

@@ -82,7 +82,7 @@ public final class ApiThroughputBenchmark implements Benchmark {
                 .formatted(name, PAYLOAD, value);
     }
 
-    /** The measured requests. Each client uses its own object names. */
+    /** The ConfigMap requests that are measured. Each client uses its own object names. */
     private static final class ConfigMapRequests {
 
         private final RawApiClient api;

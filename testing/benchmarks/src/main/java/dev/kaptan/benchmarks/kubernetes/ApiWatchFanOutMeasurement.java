@@ -71,7 +71,7 @@ final class ApiWatchFanOutMeasurement {
         }
     }
 
-    /** Closes the streams rather than their readers, which hold a lock while waiting for a line. */
+    /** Closes the watch streams. Closing their readers would block while they wait for a line. */
     private static void close(List<InputStream> streams) {
         for (InputStream stream : streams) {
             try {

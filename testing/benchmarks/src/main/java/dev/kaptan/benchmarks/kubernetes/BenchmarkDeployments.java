@@ -9,9 +9,7 @@ final class BenchmarkDeployments {
 
     private BenchmarkDeployments() {}
 
-    /**
-     * Returns a Deployment for simulated Nodes only. Its Pods disappear immediately when deleted.
-     */
+    /** Returns a Deployment whose Pods run only on simulated Nodes and have no grace period. */
     static String simulated(String name, int replicas) {
         return deployment(
                 name,

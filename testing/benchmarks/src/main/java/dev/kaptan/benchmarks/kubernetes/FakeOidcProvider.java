@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * An OIDC provider on loopback that signs a token for any user. It presents the cluster's API
- * server certificate, read from the data directory.
+ * An OIDC provider on loopback that signs a token for any user. It serves TLS with the API server's
+ * own certificate.
  */
 final class FakeOidcProvider implements AutoCloseable {
 
@@ -46,9 +46,7 @@ final class FakeOidcProvider implements AutoCloseable {
     private final HttpServer server;
     private final SSLContext clients;
 
-    /**
-     * @param pki the directory of the cluster's certificates
-     */
+    /** Starts the provider. {@code pki} is the directory of the cluster's certificates. */
     FakeOidcProvider(Path pki, int port) throws IOException, GeneralSecurityException {
         issuer = issuer(port);
         var generator = KeyPairGenerator.getInstance("RSA");
@@ -89,7 +87,7 @@ final class FakeOidcProvider implements AutoCloseable {
                 .formatted(number(open.getModulus()), number(open.getPublicExponent()));
     }
 
-    /** Encodes the number without the leading sign byte that Java adds. */
+    /** Encodes an RSA key parameter in base64, without the sign byte that BigInteger adds. */
     private static String number(BigInteger value) {
         byte[] bytes = value.toByteArray();
         int from = bytes[0] == 0 ? 1 : 0;
@@ -110,7 +108,7 @@ final class FakeOidcProvider implements AutoCloseable {
         return signed + "." + BASE64.encodeToString(signature.sign());
     }
 
-    /** Returns a TLS context for cluster clients without a certificate. */
+    /** Returns a TLS context that trusts the cluster and presents no client certificate. */
     SSLContext clientTls() {
         return clients;
     }

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the CPU cost of finished Jobs and of CronJobs that are not due, on a single-process
- * server: before they exist, with them, and after their deletion.
+ * Measures the CPU cost of finished Jobs and idle CronJobs on a single-process server. Samples the
+ * CPU usage before they are created, while they exist and after their deletion.
  */
 @Command(
         name = "jobs",

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Locale;
 
-/** Measures the cost of idle watches in server memory and in other clients' GET throughput. */
+/** Measures how idle watches affect the server's memory and other clients' GET throughput. */
 @Command(
         name = "watches",
         description =

@@ -14,7 +14,8 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * Holds unread HTTP/1.1 watches, each on its own connection, and requests whose body never ends.
+ * Keeps idle HTTP/1.1 connections open: watches that are never read, and POST requests whose body
+ * is never finished.
  */
 final class IdleWatches implements AutoCloseable {
 
@@ -29,7 +30,7 @@ final class IdleWatches implements AutoCloseable {
         this.path = path;
     }
 
-    /** Returns once the server has responded to all watches and received the start of each body. */
+    /** Opens {@code count} watches and starts {@code bodies} unfinished POST requests. */
     static IdleWatches open(Config server, String path, int count, int bodies)
             throws IOException, GeneralSecurityException {
         var watches = new IdleWatches(server, path);
@@ -52,7 +53,8 @@ final class IdleWatches implements AutoCloseable {
     private Socket send(String method, String query, String rest) throws IOException {
         var socket = factory.createSocket(server.getHost(), server.getPort());
         sockets.add(socket);
-        // Avoid Nagle's 40 ms wait for the ACK of the last handshake message.
+        // Disable Nagle's algorithm, which would delay the request by 40 ms after the TLS
+        // handshake.
         socket.setTcpNoDelay(true);
         var request =
                 "%s %s%s HTTP/1.1\r\nHost: %s\r\n%s"

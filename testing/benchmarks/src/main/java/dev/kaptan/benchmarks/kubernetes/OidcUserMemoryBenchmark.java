@@ -56,8 +56,8 @@ public final class OidcUserMemoryBenchmark implements Benchmark {
     }
 
     /**
-     * Fails unless the server's authentication file lists the issuer. Writes the file if it is
-     * missing; the server must then be restarted.
+     * Fails unless the API server's authentication config lists the fake OIDC issuer. Writes that
+     * file if it is missing; the server must then be restarted.
      */
     private static void requireIssuerConfigured(Path data, int port) throws IOException {
         Path file = data.resolve("authentication.yaml");

@@ -39,7 +39,7 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration BASELINE = Duration.ofSeconds(5);
 
-    /** A CRD that is deleted to force a rebuild of the documents. */
+    /** The name of a CRD that is deleted to make the server rebuild its OpenAPI documents. */
     private static final String SPARE = "things.spare.example.com";
 
     private static final String SPARE_CRD =
@@ -159,7 +159,10 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         }
     }
 
-    /** Starts GETs at a fixed rate, so that a stall counts against every request it delays. */
+    /**
+     * Measures GET latency while {@code work} runs. GETs start at a fixed rate, so that a stall
+     * counts against every request that it delays.
+     */
     private static void measure(
             BenchmarkReport report, String name, RawApiClient api, List<Callable<Long>> work)
             throws Exception {

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Compares the time from applying Pods until all are ready with {@code docker run} of as many
- * containers: per Pod, one that holds the network and one that joins it. The two alternate over
- * several rounds.
+ * Compares how long Pods take to become ready with how long {@code docker run} takes to start
+ * equivalent containers: one sandbox and one application container per Pod. The two measurements
+ * alternate over several rounds.
  */
 @Command(name = "pods", description = "Pods until ready, compared with plain docker run")
 public final class PodStartupBenchmark implements Benchmark {

@@ -61,7 +61,7 @@ public final class SecretEncryptionBenchmark implements Benchmark {
                 double[] cpu = new double[kinds.size()];
                 for (int round = 0; round < rounds; round++) {
                     for (int turn = 0; turn < kinds.size(); turn++) {
-                        // Alternate the order so that neither kind always runs first.
+                        // Alternate whether Secrets or ConfigMaps are measured first.
                         int kind = (turn + round) % kinds.size();
                         var requested = kinds.get(kind).operation(verb, round);
                         double before = server.cpuSeconds();

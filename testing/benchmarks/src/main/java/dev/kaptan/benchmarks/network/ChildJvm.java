@@ -10,7 +10,9 @@ final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** Returns the command line, with heap settings like those of {@code ./kaptan} but smaller. */
+    /**
+     * Returns the command line of a child JVM. Its heap is smaller than that of {@code ./kaptan}.
+     */
     static List<String> command(Class<?> main, String... args) {
         var command =
                 new ArrayList<>(
@@ -27,7 +29,10 @@ final class ChildJvm {
         return command;
     }
 
-    /** Returns the rest of the first output line with the given prefix, skipping log lines. */
+    /**
+     * Reads the process's output until a line starts with the prefix, and returns the rest of that
+     * line.
+     */
     static String readLineAfter(Process process, String prefix) throws IOException {
         for (var line = process.inputReader().readLine();
                 line != null;

@@ -19,9 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Clients that resolve Service names over UDP. Each queries a different name after every response.
- */
+/** Clients that resolve Service names over UDP, each with one query in flight at a time. */
 final class DnsLoadClients implements AutoCloseable {
 
     private static final int RESPONSE_BYTES = 512;
@@ -54,7 +52,7 @@ final class DnsLoadClients implements AutoCloseable {
         return Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
     }
 
-    /** Waits until the server returns the address of the last Service. */
+    /** Waits until the DNS server resolves the last of the sample Services. */
     void awaitReady() throws IOException, InterruptedException {
         int last = queries.size() - 1;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -35,9 +35,9 @@ record DnsServerProcess(String name, Process process, int port) implements AutoC
     }
 
     /**
-     * Starts Debian's dnsmasq, which reads the same names from a file.
+     * Starts dnsmasq with the sample Services' names in a hosts file.
      *
-     * @param program its name or path
+     * @param program the name or path of dnsmasq
      */
     static DnsServerProcess dnsmasq(String program, SampleServices services, Path directory)
             throws IOException {

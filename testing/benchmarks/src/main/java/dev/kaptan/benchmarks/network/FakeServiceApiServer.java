@@ -51,7 +51,7 @@ final class FakeServiceApiServer implements AutoCloseable {
         return api;
     }
 
-    /** Returns a client for such a server, which may run in another process. */
+    /** Returns a client for the fake API server at the URL, which may be in another process. */
     static KubernetesClient connect(String url) {
         return KubernetesClientFactory.open(
                 new Credentials.Explicit(url, null, null, null, null), "benchmark");

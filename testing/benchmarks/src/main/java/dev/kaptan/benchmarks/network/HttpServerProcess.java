@@ -13,9 +13,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * An HTTP server that runs in its own processes and listens on loopback.
+ * An HTTP server that runs as a child process and listens on loopback.
  *
- * @param idleMegabytes the memory that its process used before the server started
+ * @param idleMegabytes the memory that the process used before it started serving
  */
 record HttpServerProcess(String name, Process process, int port, double idleMegabytes)
         implements AutoCloseable {
@@ -70,7 +70,8 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
             """;
 
     /**
-     * Starts nginx as a stand-in for two Pods with 1 KB responses.
+     * Starts nginx to simulate two backend Pods, on {@code port} and {@code other}, that return 1
+     * KB responses.
      *
      * @param program the name or path of nginx
      */
@@ -79,7 +80,7 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
         return nginx(program, directory, PODS.formatted(port, other, "x".repeat(1_000)), port);
     }
 
-    /** Starts nginx as a reverse proxy to the Pods. */
+    /** Starts nginx as a reverse proxy for the backends on {@code port} and {@code other}. */
     static HttpServerProcess nginx(String program, Path directory, int port, int other)
             throws IOException {
         int own = freePort();
@@ -104,7 +105,7 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
         return new HttpServerProcess("nginx", process, port, 0);
     }
 
-    /** Starts Kaptan's Ingress and Gateway proxy for the same Pods. */
+    /** Starts Kaptan's Ingress proxy for the backends on {@code port} and {@code other}. */
     static HttpServerProcess kaptan(int port, int other) throws IOException {
         var process =
                 new ProcessBuilder(
@@ -128,7 +129,7 @@ record HttpServerProcess(String name, Process process, int port, double idleMega
         return sum(ProcessUsage::cpuSeconds);
     }
 
-    /** Returns the memory attributable to the server, excluding the idle baseline. */
+    /** Returns the server's resident memory, minus what its process used before serving. */
     double megabytes() {
         return sum(ProcessUsage::residentMegabytes) - idleMegabytes;
     }

@@ -19,9 +19,7 @@ public final class IngressProxyProcess {
 
     private IngressProxyProcess() {}
 
-    /**
-     * @param args the loopback ports of the backend Pods
-     */
+    /** Starts the proxy. The arguments are the loopback ports of the backend Pods. */
     public static void main(String[] args) throws Exception {
         var pods =
                 Arrays.stream(args)

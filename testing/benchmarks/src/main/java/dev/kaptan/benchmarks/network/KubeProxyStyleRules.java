@@ -42,7 +42,7 @@ final class KubeProxyStyleRules {
 
     private KubeProxyStyleRules() {}
 
-    /** Returns one transaction that replaces the table. */
+    /** Returns an nftables script that replaces the whole table in one transaction. */
     static String of(SampleServices services) {
         var text = new StringBuilder(FRAME.formatted(TABLE));
         for (int i = 0; i < services.count(); i++) {

@@ -22,9 +22,8 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
     private final BlockingQueue<AppliedScript> changes = new LinkedBlockingQueue<>();
 
     /**
-     * An nftables script that the kernel has accepted.
-     *
-     * @param begun the start time from {@link System#nanoTime()}, like {@code ended}
+     * An nftables script that the kernel has accepted. {@code begun} and {@code ended} are the
+     * {@link System#nanoTime()} values before and after loading it.
      */
     record AppliedScript(String script, long begun, long ended) {
 
@@ -71,7 +70,7 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
         return "";
     }
 
-    /** Loads a script without recording it for {@link #await}. */
+    /** Loads an nftables script without recording it for {@link #await}. */
     AppliedScript load(String script) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         var nft =
@@ -88,7 +87,7 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
         return new AppliedScript(script, begun, System.nanoTime());
     }
 
-    /** Returns the next applied script that contains the text, discarding earlier ones. */
+    /** Waits for the next applied nftables script that contains the text, skipping others. */
     AppliedScript await(String text) throws InterruptedException {
         while (true) {
             var appliedScript = changes.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -111,7 +110,7 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
         }
     }
 
-    /** Does nothing, because it would change the real host's kernel settings. */
+    /** Does nothing, so that the benchmark never changes the real host's kernel settings. */
     @Override
     public void setKernelFlag(Path file, boolean on) {}
 

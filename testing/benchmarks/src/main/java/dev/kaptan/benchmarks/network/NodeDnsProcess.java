@@ -17,9 +17,7 @@ public final class NodeDnsProcess {
 
     private NodeDnsProcess() {}
 
-    /**
-     * @param args the address of an API server
-     */
+    /** Starts the DNS server. The only argument is the address of an API server. */
     public static void main(String[] args) throws Exception {
         try (var client = FakeServiceApiServer.connect(args[0]);
                 var informers = new SharedInformers(client, SkippedObjectListener.toLog());

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A simulated host with a bridge and two Pods: a client, and a server that has all endpoint
- * addresses of the first Service.
+ * A simulated host with a bridge, a client Pod and a server Pod. The server Pod has all endpoint
+ * addresses of the first sample Service.
  */
 final class PodNetworkFixture implements AutoCloseable {
 
@@ -67,7 +67,7 @@ final class PodNetworkFixture implements AutoCloseable {
         return process;
     }
 
-    /** Returns the rate per second, as measured by the client. */
+    /** Makes the client Pod send traffic for {@code millis}, and returns the rate per second. */
     double rate(TrafficPattern traffic, String address, int port, long millis) throws IOException {
         var commands = new PrintWriter(client.outputWriter(), true);
         commands.println(traffic.name() + " " + address + " " + port + " " + millis);

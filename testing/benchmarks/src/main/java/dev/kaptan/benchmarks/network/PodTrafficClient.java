@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.util.Scanner;
 
 /**
- * Generates the traffic that each line of standard input specifies, such as {@code ROUND_TRIPS
- * 10.96.0.1 80 1000} (milliseconds), and prints the rate per second.
+ * Reads commands from standard input, generates that traffic and prints the rate per second. A
+ * command gives the pattern, address, port and milliseconds: {@code ROUND_TRIPS 10.96.0.1 80 1000}.
  */
 public final class PodTrafficClient {
 

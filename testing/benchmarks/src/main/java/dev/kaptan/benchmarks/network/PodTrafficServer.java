@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Either streams bytes endlessly to each client or echoes the client's bytes. */
+/**
+ * The server for {@link TrafficPattern}. Depending on a connection's first byte, it either streams
+ * data endlessly or echoes what it receives.
+ */
 public final class PodTrafficServer {
 
     private PodTrafficServer() {}
 
-    /**
-     * @param args the port
-     */
+    /** Starts the server. The only argument is the port. */
     public static void main(String[] args) throws IOException {
         try (var server = new ServerSocket(Integer.parseInt(args[0]))) {
             while (true) {

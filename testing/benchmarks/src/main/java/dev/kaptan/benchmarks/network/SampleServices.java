@@ -4,10 +4,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Services with one port and two endpoints each, as the API server writes them. Their Pod addresses
- * come from the benchmarking range (RFC 2544).
+ * Generates Services with one port and two endpoints each. The Pod addresses come from the range
+ * reserved for benchmarks (RFC 2544).
  *
- * @param count at most 10,000
+ * @param count the number of Services, at most 10,000
  */
 record SampleServices(int count) {
 
@@ -17,7 +17,7 @@ record SampleServices(int count) {
     static final int TARGET_PORT = 8080;
     static final int ENDPOINTS = 2;
 
-    /** The node whose rules are written. */
+    /** The name of the node on which the benchmarked service proxy runs. */
     static final String NODE = "node-1";
 
     private static final int MAX_COUNT = 10_000;
@@ -38,7 +38,7 @@ record SampleServices(int count) {
         return address("198.18", number * ENDPOINTS + index);
     }
 
-    /** Returns the address of a replacement Pod. */
+    /** Returns a Pod address that no sample Service uses initially. */
     static String spareEndpoint(int number) {
         return address("198.18", MAX_COUNT * ENDPOINTS + number);
     }

@@ -14,10 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Compares DNS lookups of Services with dnsmasq serving the same names from a file, in alternating
- * rounds.
- */
+/** Compares Kaptan's DNS server with dnsmasq on the same Service names, in alternating rounds. */
 @Command(name = "dns", description = "DNS lookups of Services, compared with dnsmasq")
 public final class ServiceDnsBenchmark implements Benchmark {
 

@@ -16,9 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
 
-/**
- * The service proxy as the node agent runs it, with its informer caches synced before it starts.
- */
+/** Runs the service proxy as the node agent does, starting it after its informers have synced. */
 final class ServiceProxyFixture implements AutoCloseable {
 
     static final String TABLE = "kaptan";
@@ -62,7 +60,7 @@ final class ServiceProxyFixture implements AutoCloseable {
         proxy.start();
     }
 
-    /** Leaves the rules in place, as an agent does when it exits. */
+    /** Stops the proxy but leaves its nftables rules in place, as the node agent does on exit. */
     @Override
     public void close() {
         proxy.close();

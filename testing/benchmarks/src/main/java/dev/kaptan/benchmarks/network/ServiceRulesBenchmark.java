@@ -14,8 +14,9 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how quickly Service rules are programmed: a full sync after a host restart, compared
- * with the same Services in kube-proxy's layout, and a single endpoint change.
+ * Measures how quickly Service rules are programmed, both for a full sync after a host restart and
+ * for a single endpoint change. The full sync is compared with loading the same Services in
+ * kube-proxy's rule layout.
  */
 @Command(
         name = "services",

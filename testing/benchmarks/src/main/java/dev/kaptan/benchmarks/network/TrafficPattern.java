@@ -56,9 +56,8 @@ enum TrafficPattern {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     /**
-     * Generates traffic and returns the count.
-     *
-     * @param end the deadline from {@link System#nanoTime()}
+     * Generates traffic until {@code end}, a {@link System#nanoTime()} value, and returns the
+     * number of megabytes, round trips or connections.
      */
     abstract double until(long end, InetSocketAddress server) throws IOException;
 

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record KaptanLauncher(Path script, Path data, int port, int statePort) {
 
-    /** The launcher of the checkout that the benchmark runs in. */
+    /** The {@code kaptan} script of the checkout that the benchmark runs in. */
     public static final Path LOCAL_SCRIPT = Path.of("./kaptan");
 
     /**

@@ -19,10 +19,7 @@ public record ProcessUsage(long pid) {
         }
     }
 
-    /**
-     * Returns the user and system time so far, from the fields after the parenthesized process
-     * name.
-     */
+    /** Returns the user and system CPU time that the process has used so far. */
     public double cpuSeconds() {
         String stat = read("stat");
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
@@ -39,7 +36,7 @@ public record ProcessUsage(long pid) {
         return megabytes("VmHWM");
     }
 
-    /** Returns a JVM's live heap size. The class histogram triggers a full GC first. */
+    /** Returns a JVM's live heap size, using a class histogram, which triggers a full GC. */
     public long liveHeapBytes() throws IOException, InterruptedException {
         String histogram = LocalCommandRunner.run("jcmd", Long.toString(pid), "GC.class_histogram");
         String total = histogram.substring(histogram.lastIndexOf("Total")).strip();

@@ -136,8 +136,8 @@ final class SchedulingRound {
     }
 
     /**
-     * Returns a Node with kwok's capacity: 32 cores, 256 GiB, 110 Pods. The generation label makes
-     * each update relevant to the scheduler.
+     * Returns a Node with kwok's capacity: 32 cores, 256 GiB, 110 Pods. {@code generation} is set
+     * as a label, so that the scheduler cannot ignore a Node update.
      */
     private NodeDescription node(int number, int generation) {
         String name = "node-" + number;

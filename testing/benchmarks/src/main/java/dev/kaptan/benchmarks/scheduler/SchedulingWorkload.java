@@ -4,7 +4,8 @@ package dev.kaptan.benchmarks.scheduler;
  * The workload that a round schedules.
  *
  * @param heartbeats Node updates per second
- * @param antiAffinityInterval every n-th Pod requires a Node without another such Pod; 0 for none
+ * @param antiAffinityInterval n to give every n-th Pod anti-affinity to the other such Pods, or 0
+ *     for none
  */
 record SchedulingWorkload(
         int nodes, int pods, int zones, int heartbeats, int antiAffinityInterval) {

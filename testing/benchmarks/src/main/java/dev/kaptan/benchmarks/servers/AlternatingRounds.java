@@ -8,22 +8,21 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The results of two servers over rounds of the same work, with the order alternating between
- * rounds.
+ * The per-round results of this checkout's server and another one. The two take turns running
+ * first.
  */
 record AlternatingRounds<T>(List<T> own, List<T> other) {
 
     /** The work of one server in one round. */
     @FunctionalInterface
     interface RoundTask<T> {
-        /**
-         * @param server 0 for this checkout's server, 1 for the other
-         */
+        /** Runs one round. {@code server} is 0 for this checkout's server and 1 for the other. */
         T run(int server, int round) throws IOException, InterruptedException;
     }
 
     /**
-     * @param warmUp the number of unmeasured rounds that run first
+     * Runs the task on both servers, first for {@code warmUp} unmeasured rounds, then for {@code
+     * rounds} measured ones.
      */
     static <T> AlternatingRounds<T> of(String what, int warmUp, int rounds, RoundTask<T> task)
             throws IOException, InterruptedException {

@@ -32,7 +32,7 @@ enum BenchmarkResource {
         this.content = "\"" + content + "\":{";
     }
 
-    /** Creates the CRD if needed and waits until a new server serves the resource. */
+    /** Creates the CRD, if this is the custom resource, and waits until the resource is served. */
     void install(ApiServerEndpoint server) throws IOException, InterruptedException {
         if (this == CUSTOM) {
             try (var connection = server.connect()) {

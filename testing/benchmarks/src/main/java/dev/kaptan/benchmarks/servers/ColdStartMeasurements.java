@@ -27,7 +27,7 @@ final class ColdStartMeasurements {
         objects = options.objects;
     }
 
-    /** Measures creates on a new server from the moment it is ready. */
+    /** Measures create requests on a newly started server, from the moment it is ready. */
     BenchmarkReport measureColdStart() throws IOException, InterruptedException {
         var alternatingRounds =
                 AlternatingRounds.of(
@@ -57,7 +57,7 @@ final class ColdStartMeasurements {
         }
     }
 
-    /** Measures a restart with many objects, until a list request has scanned all of them. */
+    /** Measures the time from restarting a server with many objects until it has listed them. */
     BenchmarkReport measureRestart() throws IOException, InterruptedException {
         for (var server : servers) {
             try (var all = new ConnectedClients(server.start(), clients)) {

@@ -10,7 +10,7 @@ import java.util.List;
 /** Clients of one server, each with its own connection that is opened before timing starts. */
 final class ConnectedClients implements AutoCloseable {
 
-    /** One request. Its number is unique within a load run. */
+    /** Sends one request. {@code number} is unique within a load run. */
     @FunctionalInterface
     interface NumberedRequest {
         void send(RawHttpConnection connection, int number) throws IOException;

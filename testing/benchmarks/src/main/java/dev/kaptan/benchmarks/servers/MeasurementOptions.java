@@ -2,7 +2,7 @@ package dev.kaptan.benchmarks.servers;
 
 import picocli.CommandLine.Option;
 
-/** The sizes of the measurements that compare two API servers. */
+/** The command-line options that size the comparison of two API servers. */
 final class MeasurementOptions {
     @Option(names = "--warm-up", description = "Unmeasured rounds")
     int warmUp = 4;

@@ -10,9 +10,9 @@ import java.io.InputStream;
 import java.net.Socket;
 
 /**
- * A single-threaded HTTP/1.1 connection (RFC 9112) that keeps only the start of each response. A
- * general-purpose client would use as much CPU as the server, on the same cores, and hide the
- * difference between two servers.
+ * A minimal HTTP/1.1 connection (RFC 9112) for one thread. It discards most of each response body.
+ * A general-purpose client would use as much CPU as the server and hide the difference between two
+ * servers.
  */
 final class RawHttpConnection implements AutoCloseable {
 
@@ -23,7 +23,7 @@ final class RawHttpConnection implements AutoCloseable {
     private final InputStream input;
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
-    /** Is notified of each line of a streamed response. */
+    /** A listener for the lines of a streamed response. */
     @FunctionalInterface
     interface LineListener {
         /** Called at the end of each line. Returns false to stop reading. */

@@ -8,10 +8,7 @@ import java.util.List;
 /** An API server with its store, in processes that the benchmark starts. */
 interface ServerUnderTest {
 
-    /**
-     * Starts the server and waits until it is ready. It keeps the objects that it had when it was
-     * stopped.
-     */
+    /** Starts the server and waits until it is ready. Objects from earlier runs are kept. */
     ApiServerEndpoint start() throws IOException, InterruptedException;
 
     /** Stops the server. Does nothing if it is not running. */

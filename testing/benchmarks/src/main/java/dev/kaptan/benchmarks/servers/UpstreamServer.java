@@ -26,7 +26,10 @@ final class UpstreamServer implements ServerUnderTest {
     private final List<Process> running = new ArrayList<>();
 
     /**
-     * @param certificates a Kaptan data directory, so that both servers use the same kind of keys
+     * Describes the server without starting it.
+     *
+     * @param certificates a Kaptan data directory whose keys are reused, so that TLS costs the same
+     *     on both servers
      * @param port the API port; etcd uses the next two
      */
     UpstreamServer(Path apiServer, Path etcd, Path certificates, Path directory, int port) {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Measures the latency from a write request to each of many watchers. The next write is sent only
- * when all watchers have the previous event, so queueing is not measured.
+ * after all watchers have received the previous event, so queueing is not measured.
  */
 final class WatchLatencyMeasurement {
 
@@ -28,9 +28,7 @@ final class WatchLatencyMeasurement {
     private final long[] sent;
     private final Semaphore arrived = new Semaphore(0);
 
-    /**
-     * @param name the name of an object that does not exist yet
-     */
+    /** Creates a measurement that changes a new object {@code name} the given number of times. */
     WatchLatencyMeasurement(BenchmarkResource benchmarkResource, String name, int changes) {
         this.benchmarkResource = benchmarkResource;
         this.name = name;
@@ -38,7 +36,7 @@ final class WatchLatencyMeasurement {
         this.sent = new long[changes];
     }
 
-    /** The reported rate is the total number of events per second over all watchers. */
+    /** Runs the measurement. The result's rate is events per second, summed over all watchers. */
     ClosedLoopLoad.LoadResult measure(ApiServerEndpoint server, int watchers)
             throws IOException, InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();

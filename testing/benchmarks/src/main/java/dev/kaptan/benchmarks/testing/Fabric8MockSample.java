@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The equivalent of {@link KaptanJunitSample} on fabric8's mock API server, which stores objects
- * but runs nothing.
+ * but has no controllers.
  */
 @EnableKubernetesMockClient(crud = true)
 class Fabric8MockSample {

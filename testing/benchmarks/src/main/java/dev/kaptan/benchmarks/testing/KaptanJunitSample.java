@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
 
-/** A sample test class as users of {@code kaptan-junit} write them. */
+/** A typical test class that uses {@code kaptan-junit}. */
 @KaptanTest
 class KaptanJunitSample {
     @Test

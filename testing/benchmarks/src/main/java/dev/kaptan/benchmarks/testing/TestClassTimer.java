@@ -35,7 +35,7 @@ final class TestClassTimer {
         }
     }
 
-    /** Nanoseconds per millisecond, and bytes per megabyte. */
+    /** Converts nanoseconds to milliseconds, and bytes to megabytes. */
     private static final double MILLION = 1e6;
 
     private static volatile TimeSample begun = TimeSample.now();
@@ -83,7 +83,7 @@ final class TestClassTimer {
         }
     }
 
-    /** Sends a first request. The time until its response counts as startup. */
+    /** Sends the first API request and records when it is answered, which ends the startup time. */
     static TestClassTimer awaitFirstResponse(KubernetesClient client) {
         client.configMaps().list();
         return new TestClassTimer(TimeSample.now());

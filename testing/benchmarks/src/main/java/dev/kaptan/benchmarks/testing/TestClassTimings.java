@@ -5,9 +5,9 @@ import java.util.Arrays;
 /**
  * The wall-clock and process CPU time of one test class, in milliseconds.
  *
- * @param firstResponse from the start of the class to its API server's first response
- * @param ready from then until a Deployment is ready, or on a mock until it is created
- * @param heap the live heap at that point, in megabytes
+ * @param firstResponse the time from the start of the class to its API server's first response
+ * @param ready the further time until a Deployment is ready, or on a mock until it is created
+ * @param heap the live heap at the end, in megabytes
  */
 record TestClassTimings(
         double firstResponse, double firstResponseCpu, double ready, double readyCpu, double heap) {

@@ -13,8 +13,8 @@ final class CompactionBounds {
     private CompactionBounds() {}
 
     /**
-     * Returns the highest compaction acknowledged before {@code time}. Later reads below it must
-     * fail.
+     * Returns the highest revision whose compaction was acknowledged before {@code time}. Later
+     * reads of older revisions must fail.
      */
     static long acknowledged(OperationHistory history, long time) {
         return history.calls().stream()
@@ -24,7 +24,7 @@ final class CompactionBounds {
                 .reduce(history.before().compacted(), Math::max);
     }
 
-    /** Returns the highest compaction that may have taken effect by {@code time}. */
+    /** Returns the highest revision that the store may have been compacted to by {@code time}. */
     static long possible(OperationHistory history, long time) {
         return Stream.concat(history.pending().stream(), history.calls().stream())
                 .filter(call -> call.start() <= time)

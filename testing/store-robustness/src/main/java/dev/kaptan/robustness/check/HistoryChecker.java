@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.stream.Stream;
 
 /**
- * Checks a history: replays it by revision, then verifies every call and every watch against the
- * replay.
+ * Checks a recorded history of calls: replays its writes in revision order, then verifies every
+ * call and every watch against the replay.
  */
 public final class HistoryChecker {
 

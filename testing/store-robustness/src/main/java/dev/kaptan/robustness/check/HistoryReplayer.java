@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Applies the writes to the model in revision order and compares the responses. */
+/**
+ * Applies the recorded writes to the etcd model in revision order, and compares the model's
+ * responses with the recorded ones.
+ */
 final class HistoryReplayer {
 
     private final OperationHistory history;
@@ -90,8 +93,8 @@ final class HistoryReplayer {
     }
 
     /**
-     * Returns the lease revocation that produced the revision, if any. Uses the state, because
-     * responses do not report deleted keys.
+     * Returns the lease revocation that produced the revision, or null. A revoke response does not
+     * list the deleted keys, so they are derived from the preceding state.
      */
     private @Nullable RecordedCall findRevocation(long revision, ModelState before) {
         for (var call : revokes.getOrDefault(revision, List.of())) {

@@ -58,7 +58,7 @@ final class LeaseLifetimes {
                         .anyMatch(call -> aliveUntil(call) > end);
     }
 
-    /** Returns the acknowledged revocation of the lease before {@code time}, if any. */
+    /** Returns the call that successfully revoked the lease before {@code time}, or null. */
     @Nullable RecordedCall revokedBefore(long lease, long time) {
         return callsOf(lease).stream()
                 .filter(call -> call.request() instanceof ModelRequest.LeaseRevoke)
@@ -95,7 +95,7 @@ final class LeaseLifetimes {
     }
 
     /**
-     * Returns the time until which a grant or renewal guarantees the lease: the call's start plus
+     * Returns the time until which a grant or renewal keeps its lease alive: the call's start plus
      * the TTL.
      */
     private static long aliveUntil(RecordedCall call) {

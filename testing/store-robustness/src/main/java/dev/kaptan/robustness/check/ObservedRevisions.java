@@ -32,8 +32,8 @@ final class ObservedRevisions {
     }
 
     /**
-     * Returns a revision's changes without previous values, which may be compacted, or null if no
-     * watch saw it.
+     * Returns a revision's changes, or null if no watch saw it. Previous values are omitted,
+     * because compaction may have removed them.
      */
     @Nullable List<ModelEvent> changes(long revision) {
         return changes.get(revision);
@@ -66,7 +66,7 @@ final class ObservedRevisions {
         }
     }
 
-    /** Gives each revision the earliest time at which it or a later one was observed. */
+    /** Sets each revision's first-seen time to the earliest of its own and all later revisions'. */
     private void propagateFirstSeen() {
         long earliest = Long.MAX_VALUE;
         for (var seen : firstSeen.descendingMap().entrySet()) {
@@ -75,7 +75,7 @@ final class ObservedRevisions {
         }
     }
 
-    /** Groups events by revision. If watches disagree, keeps the longer list. */
+    /** Adds a watch's events by revision. If two watches disagree, keeps the longer list. */
     private void mergeEvents(List<ModelEvent> events) {
         var byRevision =
                 events.stream()

@@ -13,8 +13,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Checks real-time order, which makes serializability strict: a call that began after another ended
- * must follow it. The write of revision r has position 2r, a read at r has position 2r + 1.
+ * Checks real-time order, as strict serializability requires: a call that began after another ended
+ * must be ordered after it. In that order, the write of revision r has position 2r, and a read at r
+ * has position 2r + 1.
  */
 final class RealTimeOrderChecker {
 
@@ -82,8 +83,8 @@ final class RealTimeOrderChecker {
             return;
         }
         switch (call.request()) {
-            // Keep-alives are not ordered. A serializable read may be stale, so only its end time
-            // constrains it.
+            // Skip keep-alives, which have no place in the revision order. A serializable read may
+            // be stale, so ignore its start time.
             case ModelRequest.LeaseKeepAlive keepAlive -> {}
             case ModelRequest.Get get when get.serializable() ->
                     points.add(
@@ -119,6 +120,6 @@ final class RealTimeOrderChecker {
                         Long.MIN_VALUE, at, 2 * revision + 1, watch + " saw " + delivery));
     }
 
-    /** An operation with its start, end and position. */
+    /** An operation with its start time, end time and position in the revision order. */
     private record TimedOperation(long start, long end, long position, Object what) {}
 }

@@ -124,7 +124,7 @@ final class ResponseChecker {
         long floor = CompactionBounds.possible(history, call.end());
         return switch (call.request()) {
             case ModelRequest.Get get -> get.revision() != 0 && get.revision() < floor;
-            // Compacting at or below the compacted revision also fails.
+            // Unlike a read, a compaction also fails at exactly the compacted revision.
             case ModelRequest.Compact(long revision) -> revision <= floor;
             default -> false;
         };

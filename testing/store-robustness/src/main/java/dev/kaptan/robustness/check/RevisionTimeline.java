@@ -10,9 +10,9 @@ import java.util.Map;
 /**
  * The state and the changes at every revision of a history.
  *
- * @param states by index; the first one precedes the history
- * @param changes by the same index as the states
- * @param recovered calls without a response, by the revision they produced
+ * @param states the state before the history, then the state at each revision
+ * @param changes the changes that led to the state with the same index
+ * @param recovered the unanswered calls that took effect, by the revision they produced
  */
 record RevisionTimeline(
         List<ModelState> states,

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Attributes each revision without an acknowledged writer to a call that got no response. Unique
- * values identify puts. Identical deletions are matched so that each call is used at most once. An
- * expired lease can also explain a revision.
+ * Explains each revision that no acknowledged write produced, either by a call that got no response
+ * or by a lease expiry. Puts are identified by their unique values. Identical deletions are matched
+ * so that each call is used at most once.
  */
 final class UnacknowledgedCallMatcher {
 
@@ -55,7 +55,7 @@ final class UnacknowledgedCallMatcher {
 
     private static boolean mayOnlyRemove(ModelRequest request) {
         return switch (request) {
-            // A transaction with puts may take a branch that only deletes.
+            // Any transaction qualifies, because it may take a branch that only deletes.
             case ModelRequest.Txn txn -> true;
             case ModelRequest.Delete delete -> true;
             case ModelRequest.LeaseRevoke revoke -> true;
@@ -97,7 +97,7 @@ final class UnacknowledgedCallMatcher {
         return null;
     }
 
-    /** Returns the lease whose keys are exactly the deleted ones, if any. */
+    /** Returns the lease whose expiry would cause exactly these changes, or null. */
     private static @Nullable Long expiredLease(ModelState before, List<ModelEvent> changes) {
         var first = before.items().get(changes.getFirst().key());
         if (first == null || first.lease() == 0) {
@@ -159,7 +159,7 @@ final class UnacknowledgedCallMatcher {
                 && ObservedRevisions.withoutPrevious(assigned).equals(changes);
     }
 
-    /** A revision that must come from a call without a response. */
+    /** A revision that only an unanswered call can explain, with the calls that could. */
     private record UnmatchedRevision(
             long revision, List<ModelEvent> changes, List<RecordedCall> candidates) {}
 }

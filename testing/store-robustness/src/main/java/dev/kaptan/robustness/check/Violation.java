@@ -7,7 +7,7 @@ public record Violation(Kind kind, String text) {
     public enum Kind {
         /** Two writes were acknowledged with the same revision. */
         TWO_WRITERS,
-        /** A change has no request, or a request took effect twice. */
+        /** No request explains a change, or a request took effect twice. */
         UNEXPLAINED_REVISION,
         /** A revision exists without a change. */
         MISSING_REVISION,
@@ -15,7 +15,7 @@ public record Violation(Kind kind, String text) {
         WRONG_RESPONSE,
         /** A request was rejected for a reason that did not apply. */
         WRONG_REJECTION,
-        /** A call observed a state older than one known before it began. */
+        /** A call returned an older state than one that a client had seen before the call began. */
         STALE,
         /** A lease expired too early, or was used after it ended. */
         LEASE,
@@ -29,7 +29,7 @@ public record Violation(Kind kind, String text) {
         WATCH_EVENT,
         /** A progress notification preceded an event that it covers. */
         WATCH_BOOKMARK,
-        /** The store cancelled a watch as compacted although no compaction applied. */
+        /** The store cancelled a watch with a compaction error that no compaction justifies. */
         WATCH_CANCEL
     }
 

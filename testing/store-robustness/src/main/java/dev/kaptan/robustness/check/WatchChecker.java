@@ -16,7 +16,7 @@ final class WatchChecker {
     private final OperationHistory history;
     private final ViolationCollector violations;
 
-    /** The revision up to which the watch is complete. */
+    /** The revision up to which the watch has delivered all events. */
     private long delivered;
 
     private boolean created;

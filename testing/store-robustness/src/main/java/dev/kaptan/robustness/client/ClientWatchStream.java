@@ -36,7 +36,7 @@ public final class ClientWatchStream
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(create(watchOptions)).build());
     }
 
-    /** Returns the next message, or null after the timeout; see {@link #hasEnded}. */
+    /** Returns the next message, or null if none arrives in time. */
     public @Nullable WatchDelivery poll(long millis) throws InterruptedException {
         return deliveries.poll(millis, TimeUnit.MILLISECONDS);
     }
@@ -89,6 +89,6 @@ public final class ClientWatchStream
         ended = true;
     }
 
-    /** The key range to watch and the start revision; 0 starts at the current revision. */
+    /** The options of a watch. A {@code start} of 0 watches from the current revision. */
     public record WatchOptions(KeySpan span, long start, EventFilter filter, boolean previous) {}
 }

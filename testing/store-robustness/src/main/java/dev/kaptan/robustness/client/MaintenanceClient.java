@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends maintenance and cluster calls to one member. Maintenance calls ignore a member that is
- * down. Membership changes throw, because a partial replacement is worse than none.
+ * Sends Maintenance and Cluster API calls to one member. Maintenance calls tolerate a member that
+ * is down. Membership changes throw instead, so that replacing a member never stops halfway
+ * unnoticed.
  */
 public final class MaintenanceClient {
 
@@ -49,7 +50,9 @@ public final class MaintenanceClient {
         }
     }
 
-    /** Transfers leadership. Only the leader accepts this call. */
+    /**
+     * Transfers leadership and returns whether that succeeded. Only the leader accepts this call.
+     */
     public boolean moveLeader(long to) {
         try {
             stub().moveLeader(MoveLeaderRequest.newBuilder().setTargetID(to).build());
@@ -59,7 +62,7 @@ public final class MaintenanceClient {
         }
     }
 
-    /** Returns whether all added members have joined. A member without a name has not. */
+    /** Returns whether every member has started. A member has no name until it has. */
     public boolean allStarted() {
         return list().stream().noneMatch(member -> member.getName().isEmpty());
     }

@@ -95,7 +95,10 @@ final class ResponseDecoder {
                 message.getLease());
     }
 
-    /** Errors that guarantee no effect are rejections. All others leave the outcome unknown. */
+    /**
+     * Converts a gRPC error to an outcome: rejected if the error guarantees that the call had no
+     * effect, otherwise unknown.
+     */
     static CallOutcome failure(Status status) {
         var reason = rejection(String.valueOf(status.getDescription()));
         return reason == null

@@ -24,17 +24,17 @@ public final class ClusterMember implements AutoCloseable {
     private final int peerPort;
     private final TcpProxy clients;
 
-    /** The proxy for connections from other members, or to the database. */
+    /** The proxy for this member's peer traffic, or with PostgreSQL, its database traffic. */
     private volatile TcpProxy links;
 
-    /** The proxy for a second peer URL; null without peers. */
+    /** The proxy for the peer URL that {@link #move} switches to; null if there are no peers. */
     private volatile @Nullable TcpProxy alternateProxy;
 
     private final @Nullable LoopbackDisk disk;
     private final boolean onDatabase;
     private volatile @Nullable Process process;
 
-    /** Whether this program killed the process or filled its disk, so that an exit is expected. */
+    /** Whether the test killed the process or filled its disk, so that an exit is not a crash. */
     private volatile boolean exitExpected;
 
     private volatile boolean joining;
@@ -61,7 +61,7 @@ public final class ClusterMember implements AutoCloseable {
         this.onDatabase = onDatabase;
     }
 
-    /** Maps a proxy connection to the member that opened it. */
+    /** Identifies the member that opened a TCP connection to a proxy. */
     interface ConnectionOwnerResolver {
         String ownerOf(int localPort, int remotePort);
     }
@@ -103,7 +103,7 @@ public final class ClusterMember implements AutoCloseable {
                 port, name, peerPort, from -> ownerResolver.ownerOf(from, port), network);
     }
 
-    /** Creates an instance that uses a database. */
+    /** Creates a member that stores its data in PostgreSQL. */
     static ClusterMember withDatabase(
             PostgresContainer postgresContainer,
             String name,
@@ -139,12 +139,15 @@ public final class ClusterMember implements AutoCloseable {
         return new MemberLaunchSpec.Peer(name, links.port());
     }
 
-    /** Returns the peer address that the member has after a relocation. */
+    /** Returns the peer address that the member will have after {@link #move}. */
     public MemberLaunchSpec.Peer alternatePeer() {
         return new MemberLaunchSpec.Peer(name, requireAlternateProxy().port());
     }
 
-    /** Kills the member and moves it to its other peer URL. The old one refuses connections. */
+    /**
+     * Kills the member and switches it to its alternate peer URL. The old URL then refuses
+     * connections.
+     */
     public void move() throws InterruptedException {
         kill();
         var left = links;
@@ -214,7 +217,7 @@ public final class ClusterMember implements AutoCloseable {
         signal("STOP");
     }
 
-    /** Resumes the process and frees its disk. */
+    /** Sends SIGCONT to the process and ends any fault on its disk. */
     void resume() throws IOException, InterruptedException {
         signal("CONT");
         if (disk != null) {
@@ -245,7 +248,7 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Closes all connections with members and clients. */
+    /** Closes all of this member's peer and client connections. */
     public void resetConnections() {
         clients.reset();
         links.reset();
@@ -285,7 +288,7 @@ public final class ClusterMember implements AutoCloseable {
             }
             var running = process;
             if (running != null) {
-                // SIGKILL also ends a paused process.
+                // Use SIGKILL, which ends even a paused process.
                 running.destroyForcibly().waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {

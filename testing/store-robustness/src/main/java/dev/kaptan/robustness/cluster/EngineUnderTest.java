@@ -30,10 +30,10 @@ public interface EngineUnderTest {
         return launch.joining() ? "existing" : "new";
     }
 
-    /** Upstream etcd, used as the control. */
+    /** Upstream etcd, which serves as the reference for validating the checks themselves. */
     record EtcdEngine(Path binary) implements EngineUnderTest {
 
-        /** The directory used by {@code tools/install-test-tools}. */
+        /** The path at which {@code tools/install-test-tools} installs the etcd binary. */
         public static final Path INSTALLED =
                 Path.of(
                         Objects.requireNonNullElse(
@@ -80,7 +80,7 @@ public interface EngineUnderTest {
      */
     record KaptanEngine(String classPath, Map<String, String> settings) implements EngineUnderTest {
 
-        /** A name instead of a class reference: this module must not depend on the store's code. */
+        /** The main class, as a string because this module must not depend on the store's code. */
         private static final String MAIN = "dev.kaptan.state.StateApplication";
 
         public KaptanEngine {
@@ -96,7 +96,8 @@ public interface EngineUnderTest {
         }
 
         /**
-         * Creates an engine that uses a new schema in the cluster's own {@link PostgresContainer}.
+         * Creates an engine that uses a new schema in the {@link PostgresContainer} that the test
+         * run starts.
          */
         public static KaptanEngine onDatabase(String classPath) {
             return new KaptanEngine(

@@ -26,7 +26,7 @@ final class LoopbackDisk implements AutoCloseable {
     private static final int THAWED_MILLIS = 40;
     private static final int PAGE = 4096;
 
-    /** The bytes left out of fallocate for the file system's own metadata. */
+    /** The free space that fallocate does not claim, because ext4 needs it for metadata. */
     private static final long MARGIN = 1 << 20;
 
     private final Path image;
@@ -36,7 +36,7 @@ final class LoopbackDisk implements AutoCloseable {
     private @Nullable Thread throttleThread;
     private volatile boolean slow;
 
-    /** Creates the file system and mounts it. Errors carry the system's message. */
+    /** Creates the file system in the image file and mounts it at the directory. */
     LoopbackDisk(Path image, Path directory) throws IOException, InterruptedException {
         this.image = image;
         this.directory = directory;
@@ -98,8 +98,8 @@ final class LoopbackDisk implements AutoCloseable {
     }
 
     /**
-     * Freezes and thaws the disk repeatedly. Ends thawed, because processes blocked on a frozen
-     * disk cannot be killed.
+     * Freezes and thaws the disk repeatedly. Leaves it thawed, because processes blocked on a
+     * frozen disk cannot be killed.
      */
     private void throttle() {
         try {

@@ -6,10 +6,12 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Allocates loopback ports, either consecutively from a range or from any free ones. */
+/**
+ * Allocates loopback ports, either consecutively from a given start or by searching for free ones.
+ */
 public final class PortAllocator {
 
-    /** The start of the port range, which lies below Linux's ephemeral ports. */
+    /** The lowest port to allocate. The range ends below Linux's ephemeral ports. */
     private static final int FIRST = 22_000;
 
     private static final int COUNT = 8_000;
@@ -44,9 +46,7 @@ public final class PortAllocator {
         return next++;
     }
 
-    /**
-     * Returns a free port that subsequent calls do not return, since its server may start later.
-     */
+    /** Returns a free port. Later calls skip it even if nothing listens on it yet. */
     private static int any() throws IOException {
         for (int tried = 0; tried < COUNT; tried++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);

@@ -61,7 +61,7 @@ public final class PostgresContainer implements AutoCloseable {
         return port;
     }
 
-    /** Returns the JDBC URL for a port, which may belong to a proxy. */
+    /** Returns the JDBC URL for the database at a loopback port, which may be a proxy's. */
     static String url(int port) {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + NAME;
     }
@@ -88,8 +88,8 @@ public final class PostgresContainer implements AutoCloseable {
     }
 
     /**
-     * Connects over TCP, because PostgreSQL already responds on its Unix socket while it
-     * initializes.
+     * Waits until PostgreSQL accepts TCP connections. Its Unix socket responds too early, during
+     * initialization.
      */
     private void awaitReady() throws IOException, InterruptedException {
         for (int attempt = 0; attempt < TRIES; attempt++) {

@@ -16,16 +16,18 @@ public final class ProcessCluster implements AutoCloseable {
     private final List<ClusterMember> members = new ArrayList<>();
     private final Thread shutdownHook = new Thread(this::destroy);
 
-    /** Creates members whose data is in a local directory, or wherever the engine stores it. */
+    /** Creates a cluster without per-member disks or a database container. */
     public ProcessCluster(EngineUnderTest engine, int size, Path directory, PortAllocator ports)
             throws IOException, InterruptedException {
         this(engine, size, directory, ports, false, null);
     }
 
     /**
+     * Creates a cluster without starting it.
+     *
      * @param disks whether each member gets its own file system
      * @param postgresContainer the database for {@link EngineUnderTest.KaptanEngine#onDatabase};
-     *     the caller owns it
+     *     the caller closes it
      */
     public ProcessCluster(
             EngineUnderTest engine,
@@ -37,7 +39,7 @@ public final class ProcessCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         this.engine = engine;
         this.postgresContainer = postgresContainer;
-        // Ensure that an interrupted run also leaves no processes behind.
+        // Stop the member processes even if the run is interrupted.
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         for (int i = 1; i <= size; i++) {
             var name = "m" + i;
@@ -72,7 +74,7 @@ public final class ProcessCluster implements AutoCloseable {
         return postgresContainer;
     }
 
-    /** Returns the names of the endpoints that a member is linked to. */
+    /** Returns the names of a member's peers: the other members, or the database. */
     public List<String> linkedPeers(ClusterMember member) {
         if (!engine.usesRaft()) {
             return List.of(SimulatedNetwork.DATABASE);

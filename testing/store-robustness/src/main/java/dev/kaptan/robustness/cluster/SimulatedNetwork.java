@@ -8,8 +8,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Controls each direction of each network link. A cut direction holds bytes back, like a broken
- * cable, and delivers them after healing.
+ * Simulates network faults on each direction of each link. A cut direction holds bytes back and
+ * delivers them once it is healed.
  */
 public final class SimulatedNetwork {
 
@@ -39,7 +39,7 @@ public final class SimulatedNetwork {
         });
     }
 
-    /** Blocks while the direction is cut. */
+    /** Blocks while the link from {@code from} to {@code to} is cut. */
     void awaitDelivery(String from, String to) throws InterruptedException {
         var directedLink = new DirectedLink(from, to);
         long delay;

@@ -30,7 +30,10 @@ final class TcpProxy implements AutoCloseable {
     private volatile boolean disabled;
 
     /**
-     * @param sender maps a connection's source port to the name of the endpoint that opened it
+     * Starts the proxy.
+     *
+     * @param sender maps a connection's source port to the name of the member or client that opened
+     *     it
      */
     TcpProxy(
             int port,
@@ -77,8 +80,8 @@ final class TcpProxy implements AutoCloseable {
                     threads.submit(() -> connect(socket));
                 }
             } catch (IOException closed) {
-                // The socket was closed or file descriptors ran out; the loop condition decides
-                // whether to continue.
+                // Retry, as after running out of file descriptors. The loop ends if the listener
+                // was closed.
             }
         }
     }
@@ -97,7 +100,7 @@ final class TcpProxy implements AutoCloseable {
             copy(inbound, outbound, from, target);
             back.get();
         } catch (IOException | InterruptedException | java.util.concurrent.ExecutionException e) {
-            // The member is down or the run has ended, so the inbound connection is closed too.
+            // The member is down or the run has ended. The finally block closes both sockets.
         } finally {
             closeQuietly(inbound);
             closeQuietly(outbound);
@@ -113,10 +116,10 @@ final class TcpProxy implements AutoCloseable {
                 network.awaitDelivery(from, to);
                 out.getOutputStream().write(buffer, 0, length);
             }
-            // Hold back the connection close, too, while the link is cut.
+            // While the link is cut, also delay forwarding the end of the stream.
             network.awaitDelivery(from, to);
         } catch (IOException | InterruptedException broken) {
-            // Both directions are closed below.
+            // The connection broke. Both sockets are closed below.
         }
         closeQuietly(in);
         closeQuietly(out);

@@ -6,12 +6,12 @@ import dev.kaptan.robustness.model.StoreErrorCode;
 /** The outcome of a call. */
 public sealed interface CallOutcome {
 
-    /** The store responded, with this revision in the header. */
+    /** The call succeeded. {@code revision} is from the response header. */
     record Succeeded(long revision, ModelResponse modelResponse) implements CallOutcome {}
 
     /** The store rejected the call and changed nothing. */
     record Rejected(StoreErrorCode reason) implements CallOutcome {}
 
-    /** The response was lost. The call may have taken effect, may do so later, or never will. */
+    /** No response arrived. The call may have taken effect already, or may do so later or never. */
     record Unknown(String text) implements CallOutcome {}
 }

@@ -5,7 +5,7 @@ import dev.kaptan.robustness.model.ModelState;
 import java.util.List;
 
 /**
- * All observations between two points in time with no writes in flight.
+ * The calls and watch events recorded between two moments at which no writes were in flight.
  *
  * @param before the state at the start
  * @param lastRevision the store's revision at the end

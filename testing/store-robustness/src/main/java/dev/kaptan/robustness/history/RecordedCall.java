@@ -7,8 +7,8 @@ import dev.kaptan.robustness.model.ModelRequest;
  *
  * @param client the client's name, for reports
  * @param member the called member's name, for reports
- * @param start nanoseconds on the clock shared by all calls and deliveries of a history
- * @param end nanoseconds on the same clock; meaningless for a call without a response
+ * @param start the start time in nanoseconds, on the clock that the whole history shares
+ * @param end the end time on the same clock; meaningless for a call without a response
  */
 public record RecordedCall(
         String client,

@@ -22,6 +22,9 @@ public sealed interface WatchDelivery {
     /** A progress notification: all events up to this revision have been delivered. */
     record Progress(long at, long revision) implements WatchDelivery {}
 
-    /** The store cancelled the watch. A non-zero revision means that compaction was the cause. */
+    /**
+     * The store cancelled the watch. {@code compactRevision} is non-zero if compaction was the
+     * cause.
+     */
     record Canceled(long at, long compactRevision, String reason) implements WatchDelivery {}
 }

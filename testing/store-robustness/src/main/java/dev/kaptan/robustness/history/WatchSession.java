@@ -6,11 +6,12 @@ import dev.kaptan.robustness.model.ModelEvent;
 import java.util.List;
 
 /**
- * One watch from its creation until the store or a lost connection ends it. A watcher resumes in a
- * new session, from the revision after the last one it received.
+ * One watch, from its creation until the store or a lost connection ends it. The watcher then
+ * resumes in a new session, after the last revision that it received.
  *
- * @param start first requested revision, or 0 for changes after the creation
- * @param complete revision up to which the watcher must have received everything; 0 if unchecked
+ * @param start the first requested revision, or 0 for changes after the watch's creation
+ * @param complete the revision up to which the watcher must have received all events, or 0 to skip
+ *     this check
  */
 public record WatchSession(
         String watcher,
@@ -26,7 +27,7 @@ public record WatchSession(
         deliveries = List.copyOf(deliveries);
     }
 
-    /** Returns whether the watch covers the change. */
+    /** Returns whether the event matches this watch's key range and filter. */
     public boolean matches(ModelEvent modelEvent) {
         return span.contains(modelEvent.key())
                 && switch (filter) {
@@ -36,7 +37,7 @@ public record WatchSession(
                 };
     }
 
-    /** Returns the change as this watch must deliver it. */
+    /** Returns the event as this watch must deliver it: with a previous value only if requested. */
     public ModelEvent asDelivered(ModelEvent modelEvent) {
         return previous ? modelEvent : modelEvent.withoutPrevious();
     }

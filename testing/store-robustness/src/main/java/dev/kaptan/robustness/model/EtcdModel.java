@@ -60,7 +60,7 @@ public final class EtcdModel {
                 state.withLeases(leases).after(changes), new ModelResponse.LeaseRevoked(), changes);
     }
 
-    /** Returns the deletions of an ended lease's keys, in one revision and in key order. */
+    /** Returns the delete events that revoking a lease causes, in key order. */
     public static List<ModelEvent> leaseDeletions(ModelState state, long lease) {
         return state.attachedTo(lease).stream()
                 .<ModelEvent>map(keyValue ->
@@ -109,7 +109,7 @@ public final class EtcdModel {
         }
 
         private ModelResponse run(ModelRequest.Txn txn) {
-            // Conditions of nested transactions are also evaluated before any write.
+            // Evaluate comparisons against the state before any write, even in nested transactions.
             boolean holds = txn.compare().stream().allMatch(each -> each.matches(before));
             var responses = new ArrayList<ModelResponse>();
             for (var operation : holds ? txn.success() : txn.failure()) {

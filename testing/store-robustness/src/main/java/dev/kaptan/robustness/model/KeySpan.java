@@ -16,7 +16,7 @@ public record KeySpan(String key, String end) {
         return new KeySpan(key, "");
     }
 
-    /** Returns the range of keys with the prefix, whose last character must have a successor. */
+    /** Returns the range of all keys that start with the prefix. */
     public static KeySpan prefix(String prefix) {
         int last = prefix.length() - 1;
         return new KeySpan(prefix, prefix.substring(0, last) + (char) (prefix.charAt(last) + 1));

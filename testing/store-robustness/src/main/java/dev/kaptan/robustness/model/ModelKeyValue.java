@@ -4,7 +4,7 @@ package dev.kaptan.robustness.model;
 public record ModelKeyValue(
         String key, String value, long createRevision, long modRevision, long version, long lease) {
 
-    /** Returns an absent key, whose fields compare as zeros. */
+    /** Returns the placeholder for a missing key, with an empty value and all numbers 0. */
     static ModelKeyValue absent(String key) {
         return new ModelKeyValue(key, "", 0, 0, 0, 0);
     }

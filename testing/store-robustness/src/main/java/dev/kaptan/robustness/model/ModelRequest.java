@@ -15,8 +15,8 @@ public sealed interface ModelRequest {
     /**
      * A range read.
      *
-     * @param revision 0 reads the latest revision
-     * @param limit 0 means unlimited
+     * @param revision the revision to read at, or 0 for the latest
+     * @param limit the maximum number of keys, or 0 for all
      * @param serializable whether one member responds from its own, possibly stale, state
      */
     record Get(

@@ -19,7 +19,7 @@ public sealed interface ModelResponse {
      * A range response.
      *
      * @param count the number of keys in the range, whether returned or not
-     * @param more whether the limit omitted some
+     * @param more whether the limit truncated the result
      */
     record Range(List<ModelKeyValue> items, long count, boolean more) implements ModelResponse {
         public Range {

@@ -7,9 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The immutable model state: the keys at a revision, and each lease's TTL in seconds by ID.
+ * The immutable state of the etcd model.
  *
- * @param compacted reads below this revision are rejected
+ * @param compacted the compacted revision; reads below it are rejected
+ * @param leases each lease's TTL in seconds, by ID
  */
 public record ModelState(
         long revision,
@@ -51,7 +52,7 @@ public record ModelState(
         return new ModelState(revision, Math.max(compacted, floor), items, leases);
     }
 
-    /** Applies changes that were computed elsewhere. */
+    /** Returns the state after the given key changes. */
     public ModelState after(List<ModelEvent> changes) {
         var next = new TreeMap<>(items);
         long newest = revision;

@@ -1,38 +1,37 @@
 package dev.kaptan.robustness.nemesis;
 
-/** A temporary failure, or an operator action at an inconvenient time. */
+/** A fault to inject: a temporary failure, or an operator action while the store is under load. */
 public enum Fault {
     /** Kills the member with SIGKILL. It restarts when the fault ends. */
     KILL(FaultRequirement.NOTHING),
     /** Kills all members simultaneously with SIGKILL, as in a power failure. */
     KILL_ALL(FaultRequirement.NOTHING),
-    /** SIGSTOP: the process exists but does not respond. */
+    /** Pauses the member with SIGSTOP. */
     PAUSE(FaultRequirement.NOTHING),
     /**
-     * Cuts the links with other members or the database, in both directions. Clients still reach
-     * the member.
+     * Cuts the member off from its peers or database, in both directions. Clients still reach it.
      */
     ISOLATE(FaultRequirement.LINKS),
-    /** The member receives nothing from the others, but they receive from it. */
+    /** Blocks traffic from peers or the database to the member, but not the other way. */
     DEAFEN(FaultRequirement.LINKS),
-    /** The member receives from the others, but they receive nothing from it. */
+    /** Blocks traffic from the member to its peers or database, but not the other way. */
     SILENCE(FaultRequirement.LINKS),
-    /** Cuts the links with clients only. */
+    /** Cuts the member off from its clients only. */
     CUT_CLIENTS(FaultRequirement.NOTHING),
     /** Delays all traffic of the member. */
     SLOW_LINKS(FaultRequirement.LINKS),
     /** Closes all connections once. */
     RESET_CONNECTIONS(FaultRequirement.NOTHING),
     DEFRAGMENT(FaultRequirement.NOTHING),
-    /** Reads a snapshot. */
+    /** Downloads a snapshot through the Maintenance API. */
     SNAPSHOT(FaultRequirement.NOTHING),
     /** Compacts the whole history. */
     COMPACT(FaultRequirement.NOTHING),
-    /** Transfers leadership to this member, or away from it if it is the leader. */
+    /** Transfers leadership to the member, or away from it if it is the leader. */
     MOVE_LEADER(FaultRequirement.QUORUM),
     /** Deletes the member with its data and adds a new one, which receives a snapshot. */
     REPLACE(FaultRequirement.QUORUM),
-    /** Changes the member's peer URL through the others and restarts it there. */
+    /** Changes the member's peer URL and restarts it at the new one. */
     RELOCATE(FaultRequirement.QUORUM),
     /** Fills the member's disk completely. */
     FULL_DISK(FaultRequirement.DISKS),

@@ -32,7 +32,8 @@ public final class FaultInjector {
     private final List<Fault> injected = new ArrayList<>();
 
     /**
-     * @param recorder records the operator's requests that change keys
+     * Creates an injector. {@code recorder} adds the store requests that faults make to the
+     * history.
      */
     public FaultInjector(
             ProcessCluster cluster, HistoryRecorder recorder, Consumer<String> report) {
@@ -46,7 +47,10 @@ public final class FaultInjector {
         return injected;
     }
 
-    /** Runs the plan. Returns the error of an operation that had to succeed, or null. */
+    /**
+     * Injects the planned faults. Returns an error message if an operation that must succeed
+     * failed, otherwise null.
+     */
     public @Nullable String run(FaultPlan plan, BooleanSupplier stop)
             throws IOException, InterruptedException {
         try {

@@ -18,11 +18,11 @@ public record FaultPlan(List<PlannedFault> steps) {
     /**
      * One fault in the plan.
      *
-     * @param after the fault-free time before it
+     * @param after the fault-free delay before the fault starts
      * @param target the index of a member, or {@link PlannedFault#LEADER}
      */
     public record PlannedFault(Duration after, Fault fault, int target, Duration length) {
-        /** Targets the member that is the leader at that time. */
+        /** The target that stands for whichever member is the leader when the fault starts. */
         public static final int LEADER = -1;
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/** Changes a member's peer URL and restarts the member there, in the order of the runbook. */
+/** Changes a member's peer URL and restarts the member at the new URL, as an operator would. */
 final class MemberRelocation {
 
     private final ProcessCluster cluster;
@@ -21,7 +21,7 @@ final class MemberRelocation {
         this.stepRunner = new MembershipStepRunner(cluster, member);
     }
 
-    /** Returns the failure reason, or null on success. */
+    /** Relocates the member. Returns the failure reason, or null on success. */
     @Nullable String execute() throws IOException, InterruptedException {
         var oldUrl = member.peer().url();
         var newUrl = member.alternatePeer().url();

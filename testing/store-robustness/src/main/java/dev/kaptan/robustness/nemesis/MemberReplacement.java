@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Deletes a member with its data, removes it and adds a new one, in the order of the runbook.
+ * Replaces a member as an operator would: deletes its data, removes it from the cluster and adds a
+ * new member.
  *
- * <p>It first waits until every member that was added earlier has joined. No store survives the
- * loss of a majority's data.
+ * <p>It first waits until every member that was added earlier has joined, because no store survives
+ * the loss of a majority's data.
  */
 final class MemberReplacement {
 
@@ -26,7 +27,7 @@ final class MemberReplacement {
         this.stepRunner = new MembershipStepRunner(cluster, lost);
     }
 
-    /** Returns the failure reason, or null on success. */
+    /** Replaces the member. Returns the failure reason, or null on success. */
     @Nullable String execute() throws IOException, InterruptedException {
         var problem = stepRunner.retryUntilDone("spared", MaintenanceClient::allStarted);
         if (problem != null) {

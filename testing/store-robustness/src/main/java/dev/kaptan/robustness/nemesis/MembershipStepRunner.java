@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes one member's membership through the other members. Repeats each step until the member
- * list shows it, since responses may be lost.
+ * Adds, removes or updates one member by calling the other members. Responses may be lost, so each
+ * step is repeated until the member list shows its effect.
  */
 final class MembershipStepRunner {
 
@@ -30,7 +30,7 @@ final class MembershipStepRunner {
         this.others = cluster.members().stream().filter(member -> member != subject).toList();
     }
 
-    /** A step that is executed through one of the other members. */
+    /** One step of a membership change, sent to a member that the change does not affect. */
     interface MembershipStep {
         boolean isDone(MaintenanceClient maintenanceClient);
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param clients the number of concurrent clients
  * @param pause the mean time between a client's response and its next call
- * @param watchers the number of watchers in addition to one per member that watches everything
+ * @param watchers the number of watchers, not counting each member's watcher of all keys
  * @param time the duration of traffic and faults, excluding recovery and checks
  */
 public record LoadProfile(int clients, Duration pause, int watchers, Duration time) {

@@ -84,7 +84,9 @@ final class RobustnessArguments {
     private @Nullable Path directory;
 
     /**
-     * @throws IllegalArgumentException if a selected fault is not possible
+     * Converts the arguments to the options of a run.
+     *
+     * @throws IllegalArgumentException if this setup does not support a selected fault
      */
     RobustnessOptions options() throws IOException, InterruptedException {
         boolean ownDatabase = engine == Engine.POSTGRESQL && database.isEmpty();
@@ -137,8 +139,8 @@ final class RobustnessArguments {
     }
 
     /**
-     * Returns the faults that this setup supports. Runs the slow disk check only if a selected
-     * fault needs it.
+     * Returns the faults that this setup supports. Testing whether disks can be mounted takes time,
+     * so that is skipped unless a selected fault needs a disk.
      */
     private static Set<Fault> possible(
             EngineUnderTest engine, int members, boolean ownDatabase, @Nullable Set<Fault> desired)

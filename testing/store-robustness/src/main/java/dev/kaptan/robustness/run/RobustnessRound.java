@@ -30,7 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** One round: traffic with faults, then recovery, then the check of the history. */
+/**
+ * One test round: sends traffic while injecting faults, waits for recovery, then checks the
+ * recorded history.
+ */
 final class RobustnessRound {
 
     /** The time allowed for recovery, including slow JVM starts on a busy host. */
@@ -72,7 +75,7 @@ final class RobustnessRound {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 watchers.forEach(threads::submit);
-                // Faults start only after all members have responded once.
+                // Wait until every member accepts a write before injecting faults.
                 awaitWritable("begun");
                 runTrafficAndFaults(threads, plan, report);
                 if (stuck.isEmpty()) {

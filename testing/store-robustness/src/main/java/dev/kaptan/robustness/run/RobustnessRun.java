@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** Runs rounds on one cluster. Each round starts from the verified state of the previous one. */
 public final class RobustnessRun {
 
-    /** After this many rounds, a call without a response can no longer take effect. */
+    /** The number of rounds after which an unanswered call is assumed never to take effect. */
     private static final int MAX_PENDING_ROUNDS = 2;
 
     private final ProcessCluster cluster;
@@ -31,9 +31,7 @@ public final class RobustnessRun {
     private ModelState state = ModelState.initial();
     private int rounds;
 
-    /**
-     * @param directory receives the history of a round that fails
-     */
+    /** Creates a run. If a round fails, its history is written to {@code directory}. */
     public RobustnessRun(
             ProcessCluster cluster,
             LoadProfile load,

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Records the history of a round. Clients stop when it is full. */
+/** Records the calls and watches of a round. Clients stop when it reaches its size limit. */
 public final class HistoryRecorder {
 
     private static final int MAX_CALLS = 50_000;
@@ -23,9 +23,7 @@ public final class HistoryRecorder {
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong newestRevision;
 
-    /**
-     * @param origin the origin of the clock that all rounds of a run share
-     */
+    /** Creates a recorder. {@code origin} is time zero of the clock that all rounds share. */
     public HistoryRecorder(long origin, long revision) {
         this.origin = origin;
         this.newestRevision = new AtomicLong(revision);

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Generates one client's requests from a seed. Only revisions and leases come from the store's
- * responses. Every value in a run is unique, which identifies each write.
+ * Generates one client's random requests from a seed, using revisions and lease IDs from earlier
+ * responses. Every written value is unique within a run, so it identifies its write.
  */
 final class RequestGenerator {
 
@@ -31,6 +31,8 @@ final class RequestGenerator {
     private int counter;
 
     /**
+     * Creates a generator.
+     *
      * @param prefix the prefix of all values, unique to this client and round
      * @param base the revision at the start of the round; no request reads an older one
      */
@@ -63,7 +65,7 @@ final class RequestGenerator {
         return new ModelRequest.Compact(Math.max(base, newest - random.nextInt(200)));
     }
 
-    /** Remembers revisions for the comparisons of later requests. */
+    /** Remembers the revisions in a response, for use in later transaction comparisons. */
     void learn(CallOutcome outcome) {
         if (outcome instanceof CallOutcome.Succeeded(long revision, var modelResponse)) {
             newest = Math.max(newest, revision);
@@ -83,7 +85,7 @@ final class RequestGenerator {
         known.put(keyValue.key(), keyValue.modRevision());
     }
 
-    /** Optimistic concurrency as in a controller: writes if the key is unchanged, else reads it. */
+    /** Returns a transaction that writes the key if it is unchanged, and otherwise reads it. */
     private ModelRequest compareAndPut(String key) {
         return new ModelRequest.Txn(
                 List.of(ModelComparison.modRevision(key, known.getOrDefault(key, 0L))),

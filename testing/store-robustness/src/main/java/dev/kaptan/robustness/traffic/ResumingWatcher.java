@@ -21,9 +21,7 @@ public final class ResumingWatcher implements Runnable {
 
     private static final long POLL_MILLIS = 200;
 
-    /**
-     * A stream that does not respond to progress requests for this long is considered disconnected.
-     */
+    /** How long a stream may ignore progress requests before it is considered disconnected. */
     private static final long PROGRESS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final String name;
@@ -39,6 +37,8 @@ public final class ResumingWatcher implements Runnable {
     private volatile boolean abandoned;
 
     /**
+     * Creates a watcher.
+     *
      * @param members the members to watch, in rotation
      * @param next the first revision to watch from
      */

@@ -69,7 +69,7 @@ public final class TrafficClient implements Runnable {
             requests.learn(outcome);
             Thread.sleep(random.nextLong(2 * pause.toMillis() + 1));
             if (outcome instanceof CallOutcome.Unknown) {
-                // A stopped member refuses connections immediately. Without a pause, these failures
+                // Back off: a stopped member refuses connections immediately, and those failures
                 // would fill the history.
                 Thread.sleep(FAILURE_BACKOFF);
                 return;

@@ -21,6 +21,8 @@ public final class FlowControlGate {
     private @Nullable FlowControlRules configured;
 
     /**
+     * Creates a gate.
+     *
      * @param total the maximum number of concurrent requests
      * @param secret a hash seed that stops clients from choosing names that share a victim's queues
      */
@@ -34,7 +36,7 @@ public final class FlowControlGate {
      * Registers a request. If its ticket may not run immediately, the caller must {@link #await}
      * it.
      *
-     * @param requestClassification a flow of a limited priority level
+     * @param requestClassification the request's flow, whose priority level must not be exempt
      * @param rules the rules that classified the flow
      * @return null if the request is rejected
      */
@@ -57,8 +59,8 @@ public final class FlowControlGate {
     }
 
     /**
-     * FNV-1a over the names, followed by a mixing step so that every bit affects the shuffle
-     * sharding hand.
+     * Hashes the flow's schema and distinguisher with FNV-1a. A final mixing step makes every bit
+     * affect which queues shuffle sharding picks.
      */
     private long hash(RequestClassification requestClassification) {
         long hash =

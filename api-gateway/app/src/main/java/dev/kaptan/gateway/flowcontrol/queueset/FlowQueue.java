@@ -25,7 +25,10 @@ final class FlowQueue {
         return serviceNanos;
     }
 
-    /** Advances an idle queue to the virtual time, so that it gains no advantage over busy ones. */
+    /**
+     * If this queue is idle, raises its service time to the level's virtual time, so that being
+     * idle earns it no advantage over busy queues.
+     */
     void syncVirtualTime(long virtualTime) {
         if (load() == 0) {
             serviceNanos = Math.max(serviceNanos, virtualTime);

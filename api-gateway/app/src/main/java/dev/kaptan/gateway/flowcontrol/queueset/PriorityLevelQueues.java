@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The seats and queues of one priority level. Flows are spread over the queues by shuffle sharding
- * (KEP-1040): each flow chooses from its own hand, so two flows rarely share all their queues.
+ * (KEP-1040): each flow uses only its own subset of the queues (its hand), so two flows rarely
+ * share all their queues.
  */
 final class PriorityLevelQueues {
 
@@ -22,7 +23,7 @@ final class PriorityLevelQueues {
     private @Nullable QueuingConfig queuing;
     private FlowQueue[] queues = {};
 
-    /** The level's share of seats when all levels are busy. */
+    /** The number of seats that this level gets when all levels are busy. */
     private int nominal;
 
     /** The nominal seats that the level never lends. */
@@ -90,9 +91,7 @@ final class PriorityLevelQueues {
         return running < guaranteed || (seatsLeft && running < maxSeats);
     }
 
-    /**
-     * Returns the fraction of its nominal seats in use. The level with the lowest is served first.
-     */
+    /** Returns the fraction of nominal seats in use. The least utilized level goes first. */
     double utilization() {
         return nominal == 0 ? Double.MAX_VALUE : (double) running / nominal;
     }

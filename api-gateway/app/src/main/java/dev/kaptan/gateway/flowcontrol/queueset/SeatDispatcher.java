@@ -28,7 +28,7 @@ final class SeatDispatcher {
     private final int total;
     private final Map<String, PriorityLevelQueues> levels = new HashMap<>();
 
-    /** The sum of all nominal seats, which slightly exceeds the total because of rounding. */
+    /** The sum of all levels' nominal seats. Rounding makes it slightly exceed the limit. */
     private int seats;
 
     /** The sum of the seats that each level uses or reserves. */
@@ -36,9 +36,7 @@ final class SeatDispatcher {
 
     private int waiting;
 
-    /**
-     * @param total the maximum number of concurrent requests
-     */
+    /** Creates a dispatcher that runs up to {@code total} requests concurrently. */
     SeatDispatcher(int total) {
         this.total = total;
     }

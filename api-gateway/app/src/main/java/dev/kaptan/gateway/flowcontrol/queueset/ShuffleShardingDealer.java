@@ -6,8 +6,8 @@ final class ShuffleShardingDealer {
     private ShuffleShardingDealer() {}
 
     /**
-     * Returns distinct numbers below {@code deck}, determined only by the flow. Each draw considers
-     * only the remaining cards, so all hands are equally likely.
+     * Returns {@code size} distinct queue indexes below {@code deck}, determined only by the flow's
+     * hash. Each is drawn from the indexes that remain, so all hands are equally likely.
      */
     static int[] deal(long flow, int deck, int size) {
         var shardingDealer = new int[size];

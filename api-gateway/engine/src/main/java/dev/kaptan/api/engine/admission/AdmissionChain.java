@@ -48,7 +48,7 @@ public final class AdmissionChain {
         }
     }
 
-    /** Runs the mutating phase, which starts each write attempt. */
+    /** Runs the mutating plugins. This is the first step of each write attempt. */
     public void mutate(AdmissionRequest request) {
         AdmissionTrace trace = AdmissionTrace.current();
         if (trace != null) {

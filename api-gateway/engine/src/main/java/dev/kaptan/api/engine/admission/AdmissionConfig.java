@@ -22,9 +22,7 @@ public record AdmissionConfig(
     /** Only the built-in plugins that are enabled by default. */
     public static final AdmissionConfig BUILT_IN = new AdmissionConfig(Set.of(), List.of());
 
-    /**
-     * @throws IllegalArgumentException if a plugin is both enabled and disabled
-     */
+    /** Rejects a plugin that is both enabled and disabled with an IllegalArgumentException. */
     public AdmissionConfig {
         enabled = Set.copyOf(enabled);
         disabled = Set.copyOf(disabled);

@@ -4,9 +4,9 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.status.ApiException;
 
 /**
- * An admission controller in the chain. Implementations must be thread-safe. Both methods may add
- * warnings and reservations to the request. Both may be called again for the same write, after the
- * previous attempt's reservations have been released.
+ * An admission controller in the chain. Implementations must be thread-safe. {@link #mutate} and
+ * {@link #validate} may add warnings and reservations to the request. Both may be called again for
+ * the same write, after the previous attempt's reservations have been released.
  */
 public interface AdmissionPlugin {
 

@@ -49,7 +49,7 @@ public record AdmissionRequest(
         effects.warn(text);
     }
 
-    /** Returns the state that controls the second round of mutating plugins. */
+    /** Returns the state that tracks whether mutating plugins must be reinvoked. */
     public ChainReinvocationState reinvocation() {
         return effects.reinvocation();
     }
@@ -80,7 +80,7 @@ public record AdmissionRequest(
                 : null;
     }
 
-    /** Returns a copy with the subresource's representation of the new and old objects. */
+    /** Returns a copy with other new and old objects, such as their Scale representations. */
     public AdmissionRequest withObjects(ObjectNode shown, ObjectNode shownOld) {
         return new AdmissionRequest(
                 operation,

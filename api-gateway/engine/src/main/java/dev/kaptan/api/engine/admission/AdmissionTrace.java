@@ -58,10 +58,7 @@ public final class AdmissionTrace {
         return List.copyOf(steps);
     }
 
-    /**
-     * Records the current plugin's changes since the last step as made by the named webhook or
-     * policy.
-     */
+    /** Attributes the object's changes since the last step to the named webhook or policy. */
     public static void attributeTo(String by, AdmissionRequest request) {
         AdmissionTrace trace = current();
         if (trace != null) {
@@ -82,7 +79,7 @@ public final class AdmissionTrace {
         return CURRENT.get();
     }
 
-    /** Starts a new attempt. */
+    /** Discards the recorded steps at the start of a new write attempt. */
     void begin() {
         steps.clear();
     }

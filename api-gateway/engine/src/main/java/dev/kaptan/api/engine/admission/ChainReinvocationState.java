@@ -14,23 +14,23 @@ public final class ChainReinvocationState {
     private boolean requested;
     private boolean reinvoking;
 
-    /** Returns whether this is the second round. */
+    /** Returns whether the mutating plugins are running for the second time. */
     public boolean isReinvocation() {
         return reinvoking;
     }
 
-    /** Requests a second round. There is never a third. */
+    /** Requests that the mutating plugins run a second time. They never run a third time. */
     public void request() {
         requested = true;
     }
 
-    /** Starts the second round if one is due, and returns whether it did. */
+    /** Starts the reinvocation if it was requested and has not run; returns whether it did. */
     boolean begin() {
         reinvoking = requested && !reinvoking;
         return reinvoking;
     }
 
-    /** Returns the state that a plugin keeps between the two rounds. */
+    /** Returns the state that a plugin keeps between its first invocation and reinvocation. */
     public <T> T pluginState(Class<T> type, Supplier<T> first) {
         return type.cast(pluginStates.computeIfAbsent(type, absent -> first.get()));
     }

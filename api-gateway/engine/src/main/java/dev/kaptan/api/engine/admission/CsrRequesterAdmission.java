@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Records the creator in a new CertificateSigningRequest, because signers rely on it. Cannot be
- * disabled, as in upstream, whose registry does this.
+ * Records the requesting user in a new CertificateSigningRequest, because signers rely on it. This
+ * plugin cannot be disabled, because upstream does this in its registry.
  */
 public final class CsrRequesterAdmission implements AdmissionPlugin {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Gives new Ingresses without a class the default one; upstream's DefaultIngressClass. */
+/** Sets the default IngressClass on new Ingresses that specify none, as upstream does. */
 public final class DefaultIngressClass implements AdmissionPlugin {
 
     private static final String GROUP = "networking.k8s.io";

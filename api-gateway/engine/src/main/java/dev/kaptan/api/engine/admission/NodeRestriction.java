@@ -18,8 +18,8 @@ import java.util.List;
 
 /**
  * Restricts a kubelet to writing its own Node, Lease and Pods, and to requesting tokens for those
- * Pods; <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node
- * authorization</a> decides what it may write at all.
+ * Pods. <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">Node
+ * authorization</a> decides which resources it may write at all.
  */
 public final class NodeRestriction implements AdmissionPlugin {
 

@@ -19,10 +19,10 @@ import java.util.Set;
 
 /**
  * Upstream's <a
- * href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">OwnerReferencesPermissionEnforcement</a>:
- * a user who changes the owners of an object must be able to delete it, and one who lets an object
- * block the deletion of its owner must be able to set finalizers on the owner. Disabled by default,
- * as upstream.
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">OwnerReferencesPermissionEnforcement</a>.
+ * Changing an object's owners requires permission to delete the object. Setting {@code
+ * blockOwnerDeletion} requires permission to set finalizers on the owner. Disabled by default, as
+ * in upstream.
  */
 public final class OwnerReferencesPermissionEnforcement implements AdmissionPlugin {
 
@@ -67,9 +67,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         }
     }
 
-    /**
-     * A Pod status update cannot change owner references, because the kind's strategy resets them.
-     */
+    /** Returns whether this is a Pod status update, which cannot change owner references. */
     private static boolean isPodStatus(AdmissionRequest request) {
         Kind kind = request.resource().kind();
         return kind.group().isEmpty()
@@ -144,7 +142,10 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
-    /** The message ends in {@code <nil>}, where upstream prints the authorizer's error. */
+    /**
+     * Rejects the request unless the user has the permission. The message ends in {@code <nil>} to
+     * match upstream, which prints the authorizer's error there.
+     */
     private void require(AdmissionRequest request, RequestInfo requested, String rejection) {
         Decision decision = authorizer.authorize(request.user(), requested);
         if (!(decision instanceof Decision.Allowed)) {

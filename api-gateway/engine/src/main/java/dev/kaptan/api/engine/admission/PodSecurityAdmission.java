@@ -25,7 +25,7 @@ import java.util.Map;
  */
 public final class PodSecurityAdmission implements AdmissionPlugin {
 
-    /** The path of the Pod template, by resource and group. */
+    /** The path of the Pod template in each workload, keyed by {@code resource.group}. */
     private static final Map<String, String[]> WORKLOADS =
             Map.of(
                     "podtemplates.", new String[] {"template"},

@@ -2,7 +2,8 @@ package dev.kaptan.api.engine.admission;
 
 /**
  * A resource that a write reserves in addition to its object, such as an IP, a port or quota.
- * Exactly one of the two methods is called, or neither if the store did not respond.
+ * Either {@link #commit} or {@link #release} is called, unless the outcome of the write is unknown
+ * because the store did not respond.
  */
 @FunctionalInterface
 public interface Reservation {

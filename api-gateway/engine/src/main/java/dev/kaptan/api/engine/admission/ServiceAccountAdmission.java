@@ -31,7 +31,8 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final int READ_ONLY_MODE = 0644;
 
     /**
-     * Read attempts for the "default" ServiceAccount, which is created shortly after its Namespace.
+     * How often to try reading the "default" ServiceAccount, which is created shortly after its
+     * Namespace.
      */
     private static final int ATTEMPTS = 10;
 

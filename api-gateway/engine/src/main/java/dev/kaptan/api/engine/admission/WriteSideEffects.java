@@ -43,8 +43,8 @@ public final class WriteSideEffects implements AutoCloseable {
     }
 
     /**
-     * Keeps the reservations when the outcome of the write is unknown. They stay allocated until a
-     * later repair against the stored objects frees them.
+     * Keeps the reservations when the outcome of the write is unknown. If the write failed, a
+     * periodic repair frees them later.
      */
     public void retainReservations() {
         reservations.clear();

@@ -4,14 +4,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Authenticates bearer tokens. Members of a union return null for unknown kinds of tokens. */
+/**
+ * Authenticates bearer tokens. An authenticator returns null for a kind of token that it does not
+ * know, so that the next one can try.
+ */
 @FunctionalInterface
 public interface TokenAuthenticator {
 
     /**
      * Verifies a token.
      *
-     * @param audiences the token must be meant for at least one of them; empty: this API server
+     * @param audiences the token must be meant for at least one of these; if empty, for this API
+     *     server
      * @return null if this authenticator does not know the kind of token
      * @throws InvalidTokenException if it knows the kind and the token is invalid
      */

@@ -6,10 +6,12 @@ import java.util.List;
 @FunctionalInterface
 public interface AuthorizerChainFactory {
 
-    /** Upstream's usual {@code Node,RBAC}. */
+    /** The Node authorizer followed by RBAC, like {@code --authorization-mode=Node,RBAC}. */
     AuthorizerChainFactory NODE_RBAC = List::of;
 
     /**
+     * Builds the authorizer chain.
+     *
      * @param node the Node authorizer
      * @param rbac the RBAC authorizer
      * @return the authorizers in order; the first one with an opinion decides

@@ -19,6 +19,8 @@ public final class ImpersonationPermissions {
     private ImpersonationPermissions() {}
 
     /**
+     * Returns the permissions required to impersonate the user.
+     *
      * @param groups the explicitly requested groups; those implied by the user name need no
      *     permission
      */

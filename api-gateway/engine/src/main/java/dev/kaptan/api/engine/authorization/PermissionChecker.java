@@ -22,7 +22,7 @@ public record PermissionChecker(Authorizer authorizer) {
         }
     }
 
-    /** The error for a user without permission for a request; null if the user has it. */
+    /** Returns the Forbidden error for a request, or null if the user is allowed. */
     public @Nullable ApiException denial(User user, RequestInfo request) {
         return switch (authorizer.authorize(user, request)) {
             case Decision.Allowed(var reason) -> null;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calls authorizers in order; the first one with an opinion decides. As upstream, {@code
+ * Calls authorizers in order; the first one with an opinion decides. As in upstream, {@code
  * system:masters} is always allowed before any authorizer is called, so that an unavailable webhook
  * cannot lock out administrators.
  */

@@ -13,8 +13,8 @@ public final class BootstrapTaskScheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapTaskScheduler.class);
 
     /**
-     * The check interval; upstream's are 10 s to 60 s. One check reads about 200 objects from
-     * memory.
+     * The interval between checks for deleted objects; upstream uses 10 to 60 seconds. One check
+     * reads about 200 objects from memory.
      */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
@@ -24,7 +24,7 @@ public final class BootstrapTaskScheduler implements AutoCloseable {
     private final List<Thread> threads;
     private final Runnable onShutdown;
 
-    /** Each task has its own thread, so that one that waits for a webhook delays no other. */
+    /** Starts each task on its own thread, so that a slow webhook delays only one task. */
     BootstrapTaskScheduler(List<Runnable> tasks, Runnable onShutdown) {
         this.onShutdown = onShutdown;
         this.threads =

@@ -51,6 +51,8 @@ public final class ClusterBootstrap {
     private final FlowSchemaStatusUpdater statusUpdater;
 
     /**
+     * Creates the bootstrap for one API server.
+     *
      * @param range the Service IP range, whose first address goes to the {@code kubernetes} Service
      * @param advertiseAddress the address at which this server is reachable
      * @param hostLocal whether only this host and its Pods reach that address
@@ -83,7 +85,8 @@ public final class ClusterBootstrap {
     /**
      * Creates or updates the bootstrap objects.
      *
-     * @param extensions the authentication data for extension servers; empty if there are none
+     * @param extensions the data of the {@code extension-apiserver-authentication} ConfigMap; may
+     *     be empty
      */
     public void run(Map<String, String> extensions) {
         runConcurrently(NAMESPACES.stream().map(this::ensureNamespace));
@@ -102,8 +105,8 @@ public final class ClusterBootstrap {
 
     /**
      * Starts maintaining the {@code kubernetes} Service, its endpoints and the API Priority and
-     * Fairness defaults until closed, as upstream does. Pods need that Service to reach the API,
-     * but {@code kubectl delete all --all} deletes it.
+     * Fairness defaults until the result is closed, as upstream does. For example, {@code kubectl
+     * delete all --all} deletes that Service, which Pods need to reach the API.
      *
      * <p>Unlike upstream, it also recreates deleted default roles and bindings, and everything else
      * that {@link #run} creates (ADR 44).
@@ -161,7 +164,7 @@ public final class ClusterBootstrap {
                 .map(each -> new BuiltInObject(target(group, "v1", plural, each), each));
     }
 
-    /** Ensures the default ServiceCIDR, which is recreated if users delete it. */
+    /** Creates the default ServiceCIDR if it is missing, and marks it Ready. */
     private void serviceRange() {
         ObjectNode desired = DefaultServiceCidr.object(range.toString());
         ensure(NETWORKING, "v1", RANGES, desired);
@@ -302,7 +305,8 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Returns whether a write is needed, because even a no-op write invokes policies and webhooks.
+     * Returns whether the change would modify the object. Callers skip no-op writes, because even
+     * those invoke admission policies and webhooks.
      */
     private static boolean wouldChange(WriteTarget target, UnaryOperator<ObjectNode> change) {
         var known = target.resource().readCached(target.key());
@@ -313,7 +317,7 @@ public final class ClusterBootstrap {
         ensure(target(group, version, plural, desired), desired);
     }
 
-    /** Returns true if the object was created, false if it already exists. */
+    /** Creates an object unless it exists, and returns whether it was created. */
     private boolean ensure(WriteTarget target, ObjectNode desired) {
         if (target.resource().cache().any().get(target.key()) != null) {
             return false;

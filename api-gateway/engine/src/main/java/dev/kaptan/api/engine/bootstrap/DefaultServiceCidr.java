@@ -9,9 +9,7 @@ final class DefaultServiceCidr {
 
     private DefaultServiceCidr() {}
 
-    /**
-     * @param cidr for example {@code 10.96.0.0/16}
-     */
+    /** Returns the ServiceCIDR object for a range such as {@code 10.96.0.0/16}. */
     static ObjectNode object(String cidr) {
         ObjectNode range = Json.object();
         range.put("apiVersion", "networking.k8s.io/v1").put("kind", "ServiceCIDR");

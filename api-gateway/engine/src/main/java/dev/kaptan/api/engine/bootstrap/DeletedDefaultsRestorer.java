@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recreates built-in objects that were deleted, and never changes one that exists. An object must
- * be missing in two runs in a row, which gives users time to replace it.
+ * Recreates deleted built-in objects. It never changes existing ones. An object is recreated only
+ * if it is missing in two consecutive runs, which gives users time to replace it.
  */
 final class DeletedDefaultsRestorer implements Runnable {
 
@@ -33,8 +33,10 @@ final class DeletedDefaultsRestorer implements Runnable {
     private Set<String> missingBefore = new HashSet<>();
 
     /**
-     * @param defaults called again when an object must be recreated, so that the objects are not
-     *     kept in memory
+     * Creates a restorer.
+     *
+     * @param defaults supplies the built-in objects; called again for each restore, so that they
+     *     are not kept in memory
      */
     DeletedDefaultsRestorer(Supplier<Stream<BuiltInObject>> defaults, WritePipeline pipeline) {
         this.defaults = defaults;

@@ -17,7 +17,10 @@ final class FlowControlDefaults {
 
     private static final String API = "flowcontrol.apiserver.k8s.io/v1";
 
-    /** Any value other than {@code true} means that an administrator manages the object. */
+    /**
+     * The annotation that allows spec updates at startup. Any value other than {@code true} means
+     * that an administrator manages the object.
+     */
     private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
     private static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
@@ -133,8 +136,8 @@ final class FlowControlDefaults {
     }
 
     /**
-     * Updates {@code existing} in place with this version's spec, unless an administrator manages
-     * it. Mandatory objects are always updated, because requests would match nothing without them.
+     * Updates {@code existing} in place with the default spec, unless an administrator manages it.
+     * Mandatory objects are always updated, because requests would match nothing without them.
      */
     static ObjectNode withSpec(ObjectNode existing, ObjectNode desired) {
         if (MANDATORY.contains(Json.text(existing, "metadata", "name"))

@@ -19,7 +19,7 @@ final class LeaseEndpointReconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseEndpointReconciler.class);
 
-    /** The same key prefix and TTL as upstream. */
+    /** The key prefix of the API server leases. The prefix and the TTL match upstream's. */
     private static final String PREFIX = "/registry/masterleases/";
 
     private static final long TTL_SECONDS = 15;
@@ -30,8 +30,10 @@ final class LeaseEndpointReconciler {
     private final boolean hostLocal;
 
     /**
+     * Creates a reconciler.
+     *
      * @param address this server's address, as Pods and other hosts reach it
-     * @param hostLocal whether only this host and its Pods reach that address
+     * @param hostLocal whether only this host and its Pods can reach that address
      */
     LeaseEndpointReconciler(KeyValueStore store, String address, int port, boolean hostLocal) {
         this.store = store;
@@ -40,7 +42,7 @@ final class LeaseEndpointReconciler {
         this.hostLocal = hostLocal;
     }
 
-    /** Returns whether this server cannot have peers. */
+    /** Returns whether this must be the only API server, because other hosts cannot reach it. */
     boolean isAlone() {
         return hostLocal || address.startsWith("127.") || address.equals("::1");
     }
@@ -74,7 +76,7 @@ final class LeaseEndpointReconciler {
         return Json.bytes(new KubernetesService("", List.of(address), port).endpoints());
     }
 
-    /** Deletes this server's lease, so that the others notice its shutdown immediately. */
+    /** Deletes this server's lease, so that other servers notice its shutdown immediately. */
     void leave() {
         if (isAlone()) {
             return;

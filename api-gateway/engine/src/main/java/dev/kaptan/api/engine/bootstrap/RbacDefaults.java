@@ -173,9 +173,9 @@ final class RbacDefaults {
     }
 
     /**
-     * Removes the subjects of earlier versions: the nodes group, which could read all Secrets and
-     * request all tokens before the Node authorizer existed, and the user that all controllers
-     * shared.
+     * Removes two subjects that earlier Kaptan versions bound. One is {@code system:nodes}, which
+     * could read all Secrets and request all tokens before the Node authorizer existed. The other
+     * is the user that all controllers shared.
      */
     private static ObjectNode withoutLegacySubjects(ObjectNode binding) {
         String name = Json.text(binding, "metadata", "name");

@@ -46,10 +46,7 @@ public final class ServedResource {
         return storedResource;
     }
 
-    /**
-     * Returns whether the kind has changed or been removed, so that this cache no longer receives
-     * updates.
-     */
+    /** Returns whether the kind has changed or been removed, so that this instance is stale. */
     public boolean isRetired() {
         return storedResource.closed();
     }
@@ -82,8 +79,8 @@ public final class ServedResource {
     }
 
     /**
-     * Returns the name that the selector requires, which narrows the key range. Empty if there is
-     * none or the name could occur in several namespaces.
+     * Returns the object name that the field selector requires, to narrow the key range. Returns an
+     * empty string if there is none or the request spans all namespaces.
      */
     private String selectedName(String namespace, FieldSelector fields) {
         return kind.namespaced() && namespace.isEmpty()
@@ -166,16 +163,16 @@ public final class ServedResource {
     }
 
     /**
-     * Returns a state on which to base a compare-and-set write: the cached one, which may be
-     * slightly stale, or else the store's.
+     * Returns an object from the cache, or from the store if it is not cached. The result may be
+     * stale, so use it as the base of a compare-and-set write.
      */
     public @Nullable StoredObject readCached(String key) {
         return readCachedIf(key, object -> true);
     }
 
     /**
-     * Returns the cached state if the predicate accepts it, otherwise the latest state from the
-     * store. No request is thus rejected because of a stale cache.
+     * Returns the cached object if the predicate accepts it, and otherwise reads it from the store,
+     * so that a stale cache never causes a rejection.
      */
     public @Nullable StoredObject readCachedIf(String key, Predicate<ObjectNode> accepts) {
         WatchCache filled = storedResource.filledCache();
@@ -188,8 +185,8 @@ public final class ServedResource {
     }
 
     /**
-     * Returns an object's cached labels without parsing the whole object, or a missing node if it
-     * has none. The cache may be slightly stale.
+     * Returns an object's labels without parsing the whole object, or {@code MissingNode} if it has
+     * none. The labels come from the cache and may be slightly stale.
      */
     public JsonNode labels(String key) {
         WatchCache filled = storedResource.filledCache();

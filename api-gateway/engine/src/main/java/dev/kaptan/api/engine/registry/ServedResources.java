@@ -46,8 +46,8 @@ public final class ServedResources {
     }
 
     /**
-     * Creates the resources for the kinds. Those whose {@code Kind} instances are unchanged keep
-     * their caches.
+     * Creates the resources for the kinds. A resource keeps its cache from {@code previous} if its
+     * {@code Kind} instances are unchanged.
      */
     static ServedResources of(
             Kinds kinds, StorageContext storage, @Nullable ServedResources previous) {
@@ -75,8 +75,8 @@ public final class ServedResources {
     }
 
     /**
-     * Versions with the same storage path share one stored resource. A version without a storage
-     * path has its own.
+     * Returns the key that groups API versions with shared storage: the storage path, or a unique
+     * key for a kind that is not stored.
      */
     private static String storageKey(Kind kind) {
         return kind.storagePath().isEmpty()
@@ -92,7 +92,7 @@ public final class ServedResources {
         return served.get(new GroupVersionResource(group, version, plural));
     }
 
-    /** Other versions that serve the same objects, also those of other groups. */
+    /** Returns the other API versions of a resource, including those in other groups. */
     public List<ServedResource> equivalents(ServedResource resource) {
         return versions.getOrDefault(resource.stored(), List.of()).stream()
                 .filter(other -> !other.kind().equals(resource.kind()))
@@ -100,6 +100,8 @@ public final class ServedResources {
     }
 
     /**
+     * Returns a served resource.
+     *
      * @throws ApiException NotFound if the resource is not served
      */
     public ServedResource require(String group, String version, String plural) {

@@ -40,9 +40,7 @@ final class StoredResource implements AutoCloseable {
     private volatile @Nullable WatchCache cache;
     private volatile boolean closed;
 
-    /**
-     * @param versions the kinds that serve it; at least one
-     */
+    /** Creates the storage that the given API versions share. There must be at least one. */
     StoredResource(List<Kind> versions, StorageContext storage) {
         this.versions = List.copyOf(versions);
         this.storage = storage;
@@ -150,7 +148,10 @@ final class StoredResource implements AutoCloseable {
         return storage.store().get(key);
     }
 
-    /** Returns an object's JSON in its stored form, updated to the current schema. */
+    /**
+     * Returns an entry's decrypted JSON in its storage version. A custom resource is also pruned
+     * and defaulted with its current schema.
+     */
     byte[] json(Entry entry) {
         byte[] json = decrypt(entry);
         KindStrategy strategy = versions.getFirst().strategy();
@@ -179,8 +180,8 @@ final class StoredResource implements AutoCloseable {
     }
 
     /**
-     * Reports a successful write's revision to the cache, if it has started. A later cache sees the
-     * write in its initial list.
+     * Reports a successful write's revision to the cache, if the cache has started. Otherwise the
+     * cache's initial list will include the write.
      */
     private WriteOutcome recordWrite(WriteOutcome outcome) {
         WatchCache started = cache;

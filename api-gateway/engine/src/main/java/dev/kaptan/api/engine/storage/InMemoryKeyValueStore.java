@@ -171,7 +171,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         dead.forEach(this::remove);
     }
 
-    /** Discards the history before a revision, so that older lists and watches fail. */
+    /** Discards the history before a revision. Lists and watches at older revisions then fail. */
     public synchronized void compact(long before) {
         requireRetained(before);
         compacted = before;

@@ -17,9 +17,10 @@ public interface KeyValueStore extends AutoCloseable {
     @Nullable Entry get(String key);
 
     /**
-     * Lists the entries whose key starts with {@code prefix}, in key order, after {@code
-     * startAfter} (exclusive, null from the beginning), at most {@code limit} (0: all).
+     * Lists the entries whose key starts with {@code prefix}, in key order.
      *
+     * @param startAfter the key after which to start; null to start at the beginning
+     * @param limit the maximum number of entries; 0 for all
      * @param revision the revision to read at; 0 for the latest
      */
     RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision);
@@ -28,8 +29,8 @@ public interface KeyValueStore extends AutoCloseable {
     long currentRevision();
 
     /**
-     * Writes {@code value} if the key's mod revision is {@code expectedModRevision} (0: the key
-     * must not exist).
+     * Writes {@code value} if the key's mod revision is {@code expectedModRevision}. An expected
+     * revision of 0 means that the key must not exist.
      */
     WriteOutcome put(String key, byte[] value, long expectedModRevision);
 
@@ -46,8 +47,8 @@ public interface KeyValueStore extends AutoCloseable {
     AutoCloseable watch(String prefix, long startRevision, Listener listener);
 
     /**
-     * Requests a progress notification on every watch. Each listener receives {@link
-     * Listener#progress} with at least the store's current revision, after all events up to it.
+     * Requests a progress notification on every watch. Each listener first receives all pending
+     * events, and then {@link Listener#progress} with the current revision or a later one.
      */
     void requestProgress();
 
@@ -66,12 +67,12 @@ public interface KeyValueStore extends AutoCloseable {
     record RangeResult(List<Entry> entries, long revision, boolean more, long remaining) {}
 
     sealed interface WriteOutcome {
-        /** Written or deleted at {@code revision}. */
+        /** The write or deletion succeeded at {@code revision}. */
         record Done(long revision) implements WriteOutcome {}
 
         /**
-         * The comparison failed; {@code current} is the entry at that moment, null if there is
-         * none.
+         * The key's mod revision did not match. {@code current} is the key's entry, or null if the
+         * key does not exist.
          */
         record Conflict(@Nullable Entry current) implements WriteOutcome {}
     }

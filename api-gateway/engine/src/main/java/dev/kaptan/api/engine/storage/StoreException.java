@@ -11,9 +11,14 @@ public final class StoreException extends RuntimeException {
     public enum Reason {
         /** The requested revision has been compacted; the caller must relist. */
         COMPACTED,
-        /** No response, no leader or a lost connection. The outcome of a write is unknown. */
+        /**
+         * The store did not respond, has no leader or is disconnected. A write may or may not have
+         * been applied.
+         */
         UNAVAILABLE,
-        /** The store rejected the request: too large, out of space, or an internal error. */
+        /**
+         * The store rejected the request because of its size, a lack of space or an internal error.
+         */
         REJECTED
     }
 

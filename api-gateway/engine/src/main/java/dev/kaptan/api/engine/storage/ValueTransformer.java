@@ -30,10 +30,10 @@ public interface ValueTransformer {
     byte[] seal(String resource, String key, byte[] plain);
 
     /**
-     * Returns the original bytes of a value sealed under the same key.
+     * Decrypts a value that {@link #seal} returned for the same storage key.
      *
-     * @throws StoreException REJECTED, naming what is missing, if the value is unreadable;
-     *     UNAVAILABLE if it may become readable later
+     * @throws StoreException REJECTED if the value cannot be decrypted; UNAVAILABLE if a retry may
+     *     succeed
      */
     byte[] open(String resource, String key, byte[] stored);
 
@@ -42,7 +42,7 @@ public interface ValueTransformer {
         return null;
     }
 
-    /** Returns whether a KMS plugin for the resource was unhealthy at the last call. */
+    /** Returns whether one of the resource's KMS plugins was unhealthy when last called. */
     default boolean waitsForPlugin(String resource) {
         return false;
     }

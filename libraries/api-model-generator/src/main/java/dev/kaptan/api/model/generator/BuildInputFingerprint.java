@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records the inputs of an index build in a file next to the build output: the path, size and
- * modification time of every declaration and class path entry.
+ * The path, size and modification time of each input to the kind index build. They are saved in a
+ * file, so that the next build can be skipped if nothing has changed.
  */
 record BuildInputFingerprint(Path file, String inputs) {
 

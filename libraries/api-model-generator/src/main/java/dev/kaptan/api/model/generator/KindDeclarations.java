@@ -19,10 +19,10 @@ import java.util.Map;
  * The parsed files of the declarations directory: {@code groups.yaml}, {@code types.*.yaml} and one
  * file per kind.
  *
- * @param packages the upstream package of each {@code group/version}, in discovery order
+ * @param packages the upstream Go package of each {@code group/version}, in discovery order
  * @param kinds the kind declarations, in discovery order
- * @param types the overlay of each OpenAPI definition, by its full name
- * @param references the descriptions of fields that refer to a type
+ * @param types the {@link SchemaOverlay} entries, by full OpenAPI definition name
+ * @param references the descriptions of {@code $ref} fields
  */
 record KindDeclarations(
         Map<String, String> packages,
@@ -109,7 +109,10 @@ record KindDeclarations(
                 .asString(packages.getOrDefault(groupVersion(declaration), ""));
     }
 
-    /** Returns the index that the server reads at startup: the declarations without their types. */
+    /**
+     * Returns the content of {@code kinds.json}: the kind declarations without their build-time
+     * fields.
+     */
     ArrayNode index() {
         ArrayNode index = JsonNodeFactory.instance.arrayNode();
         for (ObjectNode kind : kinds) {

@@ -23,8 +23,8 @@ public final class KindIndexCompiler {
     /**
      * Compiles the index, unless it exists and its inputs are unchanged.
      *
-     * @param args the declarations directory, the directory of data that protobuf descriptors lack,
-     *     the output directory, and the file that records the inputs
+     * @param args the declarations directory, the directory with {@code zero-values.yaml}, the
+     *     output directory, and the {@link BuildInputFingerprint} file
      */
     public static void main(String... args) throws IOException {
         if (args.length != 4) {

@@ -50,7 +50,7 @@ final class OpenApiDefinitionCompiler {
 
     /**
      * Sets upstream's description on each {@code $ref} field. Falls back to the field's own
-     * description, then to the first sentence of its type's.
+     * description, then to the first sentence of the referenced type's description.
      */
     private void describeReferences(String name, ObjectNode definition) {
         for (var field : definition.path("properties").properties()) {
@@ -81,7 +81,8 @@ final class OpenApiDefinitionCompiler {
     }
 
     /**
-     * Returns the model class name of the kind's list type, which may lack the kind's group prefix.
+     * Returns the model class name of a kind's list type. Unlike the kind's class name, it may have
+     * no API group prefix.
      */
     private static String listModel(ObjectNode kind, String model, String name) {
         return OpenApiDefinitionNames.exists(model + "List")

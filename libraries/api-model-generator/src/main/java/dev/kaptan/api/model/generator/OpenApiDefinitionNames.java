@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Maps the Kubernetes Java client's model classes to upstream's OpenAPI definition names. A class
- * gets the Go package that a type declaration gives it, or else that of the first type that refers
- * to it. Classes with a group prefix ({@code EventsV1EventSeries}) always get the referring
- * package.
+ * Maps the Kubernetes Java client's model classes to upstream's OpenAPI definition names, which
+ * consist of a Go package and a type name. The package comes from the type's declaration, or else
+ * from the first type that refers to it. A class with a group prefix, such as {@code
+ * EventsV1EventSeries}, always takes the referring type's package.
  */
 final class OpenApiDefinitionNames {
 
@@ -18,8 +18,10 @@ final class OpenApiDefinitionNames {
     private final Map<String, String> declared = new HashMap<>();
 
     /**
+     * Indexes the declared types of the shared Go packages by simple name.
+     *
      * @param known the full names of the declared types
-     * @param shared packages whose types other packages refer to, the most general first
+     * @param shared the packages whose types other packages refer to; the first match wins
      */
     OpenApiDefinitionNames(Set<String> known, Iterable<String> shared) {
         for (String goPackage : shared) {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Collects the protobuf field numbers of each OpenAPI definition, by message name. A field whose
- * message is inlined in JSON ({@code Volume.volumeSource}) has an empty name.
+ * Builds a field table, keyed by field number, for the protobuf message of each OpenAPI definition.
+ * A field that JSON inlines, such as {@code Volume.volumeSource}, gets an empty name.
  */
 final class ProtobufMessageCompiler {
 
@@ -90,8 +90,8 @@ final class ProtobufMessageCompiler {
     }
 
     /**
-     * Returns the JSON property name of a field. Upstream's generator spells some differently:
-     * {@code Webhooks}, {@code aPIGroup}, {@code xKubernetesListType}, {@code ref}.
+     * Returns the JSON property name of a protobuf field. The names can differ, as for the protobuf
+     * fields {@code Webhooks}, {@code aPIGroup}, {@code xKubernetesListType} and {@code ref}.
      */
     private String jsonName(Descriptor owner, FieldDescriptor field) {
         var properties = properties(owner);
@@ -128,7 +128,7 @@ final class ProtobufMessageCompiler {
         return message.getFullName().replaceFirst("^k8s\\.io\\.", "io.k8s.").replace('_', '-');
     }
 
-    /** Returns the message of a definition, or null if upstream has no protobuf encoding for it. */
+    /** Returns the protobuf message for an OpenAPI definition, or null if upstream has none. */
     private static @Nullable Descriptor descriptor(String definition) {
         var file = file(OpenApiDefinitionNames.goPackage(definition));
         return file == null
@@ -137,8 +137,8 @@ final class ProtobufMessageCompiler {
     }
 
     /**
-     * Returns the descriptor of a package: {@code V1Apps} holds {@code io.k8s.api.apps.v1}, and
-     * {@code V1} holds the core group.
+     * Returns the protobuf file descriptor of a Go package, or null. It comes from a generated
+     * class, such as {@code V1Apps} for {@code io.k8s.api.apps.v1}.
      */
     private static @Nullable FileDescriptor file(String goPackage) {
         var parts = goPackage.split("\\.");

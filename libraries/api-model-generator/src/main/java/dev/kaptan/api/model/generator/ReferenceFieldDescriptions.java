@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Upstream's descriptions of fields that refer to a type. The published model lacks them, so {@code
- * references.json} in the declarations directory lists each description with its fields. They come
- * from the OpenAPI document of Kubernetes v1.36, which is under the Apache License 2.0.
+ * Upstream's descriptions of OpenAPI {@code $ref} fields. The Kubernetes Java model lacks them, so
+ * they are read from {@code references.json} in the declarations directory. They come from the
+ * OpenAPI document of Kubernetes v1.36, which is under the Apache License 2.0.
  */
 public final class ReferenceFieldDescriptions {
 
@@ -53,7 +53,7 @@ public final class ReferenceFieldDescriptions {
     }
 
     /**
-     * Regenerates the file for another Kubernetes version.
+     * Regenerates {@code references.json} for another Kubernetes version.
      *
      * @param args the declarations directory, and the output of {@code kubectl get --raw
      *     /openapi/v2} on upstream's API server

@@ -19,8 +19,10 @@ final class SignificantZeroValueFields {
     private final Map<String, Set<String>> pointers = new HashMap<>();
 
     /**
-     * @param pointersByType the names of such fields, by simple type name ({@code PodSpec}), or
-     *     with group and version if two types share the name ({@code core.v1.EndpointPort})
+     * Creates an instance from the content of {@code zero-values.yaml}.
+     *
+     * @param pointersByType the field names by simple type name ({@code PodSpec}), qualified with
+     *     group and version if two types share the name ({@code core.v1.EndpointPort})
      */
     SignificantZeroValueFields(ObjectNode pointersByType) {
         pointersByType
@@ -33,8 +35,9 @@ final class SignificantZeroValueFields {
     }
 
     /**
-     * Lists in {@code x-kaptan-omitempty} the fields that upstream omits when they are empty.
-     * Objects are never omitted, because {@code emptyDir: {}} is significant.
+     * Adds {@code x-kaptan-omitempty} to a schema, listing the fields that upstream omits when
+     * empty. Struct fields are never listed, because a value such as {@code emptyDir: {}} is
+     * significant.
      */
     void addOmitted(String definition, ObjectNode schema) {
         var omitted = JsonNodeFactory.instance.arrayNode();
@@ -59,7 +62,7 @@ final class SignificantZeroValueFields {
                 || required.valueStream().anyMatch(name -> name.asString().equals(field));
     }
 
-    /** Returns the last three segments of a name. */
+    /** Returns the {@code group.version.Type} suffix of a full type name. */
     private static String qualifiedName(String name) {
         var parts = name.split("\\.");
         return String.join(".", Arrays.copyOfRange(parts, parts.length - 3, parts.length));

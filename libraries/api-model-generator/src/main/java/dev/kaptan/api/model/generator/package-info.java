@@ -1,6 +1,6 @@
 /**
- * Compiles kind declarations and the published Kubernetes model into the index that api-model
- * ships. It runs only at build time and is not part of the product.
+ * Compiles the kind declarations and the Kubernetes Java model into the kind index in the api-model
+ * jar. It runs only at build time and is not part of the product.
  */
 @NullMarked
 package dev.kaptan.api.model.generator;

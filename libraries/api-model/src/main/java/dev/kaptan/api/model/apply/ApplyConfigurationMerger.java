@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Merges a configuration into an object without tracking field ownership, as
- * MutatingAdmissionPolicies do (KEP-3962). The configuration may not contain atomic values, because
- * replacing them would delete the fields that it omits.
+ * Merges an apply configuration into an object without tracking field ownership, as
+ * MutatingAdmissionPolicies do (KEP-3962). The configuration must not contain atomic lists or maps,
+ * because replacing one would delete the entries that the configuration omits.
  */
 public final class ApplyConfigurationMerger {
 

@@ -24,6 +24,8 @@ final class ApplyConfigurationValidator {
     private ApplyConfigurationValidator() {}
 
     /**
+     * Validates an apply configuration against its schema.
+     *
      * @throws IllegalArgumentException listing every error with its path
      */
     static void validate(JsonNode config, Schema schema) {

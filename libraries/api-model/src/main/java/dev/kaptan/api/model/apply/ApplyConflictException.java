@@ -41,10 +41,7 @@ public final class ApplyConflictException extends RuntimeException {
         this.causes = List.copyOf(all);
     }
 
-    /**
-     * Returns the conflict that remains after excluding the permitted fields, or null if none
-     * remains.
-     */
+    /** Returns a copy without the conflicts on the given fields, or null if no conflict remains. */
     @Nullable ApplyConflictException without(FieldSet permitted) {
         var left = new HashMap<FieldManagerIdentity, FieldSet>();
         conflicts.forEach((fieldOwner, fields) -> {

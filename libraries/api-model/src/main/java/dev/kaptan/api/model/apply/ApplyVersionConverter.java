@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts an object between its served versions. Managers own fields in the API version that they
- * used.
+ * Converts an object between its served versions, because each field manager's paths refer to the
+ * API version that it wrote.
  */
 public interface ApplyVersionConverter {
 

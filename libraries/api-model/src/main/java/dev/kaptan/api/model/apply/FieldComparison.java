@@ -74,7 +74,7 @@ record FieldComparison(FieldSet changed, FieldSet removed) {
         return value == null || value.isNull() || value.isContainer() && value.isEmpty();
     }
 
-    /** Returns the fields or list items of a value. Of items with the same key, the first wins. */
+    /** Returns the fields or list items of a value, keeping the first of any duplicate keys. */
     private static Map<PathElement, JsonNode> children(
             @Nullable JsonNode value, @Nullable Schema schema) {
         var parts = new LinkedHashMap<PathElement, JsonNode>();

@@ -14,9 +14,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Maintains an object's {@code metadata.managedFields} and applies configurations, like upstream's
- * field manager. Methods have no side effects except on the arguments that they document as
- * modified.
+ * Maintains an object's {@code metadata.managedFields} and performs server-side apply, like
+ * upstream's field manager. Methods modify their arguments only where documented.
  */
 public final class FieldManager {
 
@@ -52,6 +51,8 @@ public final class FieldManager {
     public record WriteInfo(String manager, String subresource, String apiVersion, String time) {}
 
     /**
+     * Creates a field manager for one write.
+     *
      * @param ignored dotted paths of fields that the write cannot change, such as {@code status}
      */
     public FieldManager(ApplyVersionConverter versions, WriteInfo writer, String... ignored) {
@@ -61,8 +62,8 @@ public final class FieldManager {
     }
 
     /**
-     * Records a write other than an apply. Ownership is left unchanged if list items lack their
-     * keys, because validation runs later.
+     * Updates field ownership for a write other than an apply. If a list item lacks its keys,
+     * leaves ownership unchanged and lets validation report the error.
      *
      * @param live the current object, or null on create
      * @param object the new object; its {@code managedFields} are modified
@@ -96,7 +97,7 @@ public final class FieldManager {
         return own.isEmpty() ? ManagedFields.of(live) : own;
     }
 
-    /** An empty list, or a list with one empty entry, clears the managed fields. */
+    /** Returns whether the value is {@code []} or {@code [{}]}, which clears the managed fields. */
     private static boolean isReset(JsonNode given) {
         return given.isArray() && (given.isEmpty() || given.size() == 1 && given.get(0).isEmpty());
     }
@@ -147,8 +148,8 @@ public final class FieldManager {
     private void reconcileWithSchema(ManagedFields managedFields) {
         for (var owner : managedFields.all().entrySet()) {
             VersionedFieldSet owned = owner.getValue();
-            // Convert a stub that already has this version, to get the schema without calling a
-            // webhook.
+            // Look up the schema by converting an empty object to its own version, which never
+            // calls a conversion webhook.
             ObjectNode own = Json.object().put("apiVersion", owned.apiVersion());
             TypedObject known = versions.convert(own, owned.apiVersion());
             if (known != null) {
@@ -160,9 +161,9 @@ public final class FieldManager {
     }
 
     /**
-     * Removes changed and deleted fields from all managers.
+     * Removes the changed and deleted fields from the managers that owned them.
      *
-     * @param applier the manager that keeps its fields
+     * @param applier the manager that is applying, which keeps its fields; null for an update
      * @throws ApplyConflictException if another manager owns a changed field and the apply is not
      *     forced
      */
@@ -200,8 +201,8 @@ public final class FieldManager {
     }
 
     /**
-     * Applies a configuration. The {@code kubectl} manager may take over fields that client-side
-     * apply wrote and that are unchanged since.
+     * Performs a server-side apply. The {@code kubectl} manager may take over fields that still
+     * have the value that client-side apply wrote.
      *
      * @param live the current object; on create, an object without fields
      * @param config the configuration, which is not modified
@@ -216,7 +217,7 @@ public final class FieldManager {
             return merge(live, config, force);
         }
         ObjectNode object = mergeOverLastApplied(live, config, force);
-        // Skip subresources, because the annotation describes only the main resource.
+        // Update last-applied-configuration, which describes only the main resource.
         if (writer.subresource().isEmpty()) {
             LastAppliedAnnotation.update(object, config);
         }
@@ -292,7 +293,7 @@ public final class FieldManager {
         return versioned(whole.without(gone).object(), writer.apiVersion()).object();
     }
 
-    /** Restores the fields that the managers of one API version own. */
+    /** Restores the pruned fields that managers still own in the given API version. */
     private TypedObject addBackOwnedFields(
             TypedObject whole, TypedObject pruned, String apiVersion, FieldSet retained) {
         TypedObject all = versions.convert(whole.object(), apiVersion);

@@ -15,8 +15,8 @@ final class FieldRemover {
     private FieldRemover() {}
 
     /**
-     * Returns the object without the given paths and without the containers that become empty as a
-     * result.
+     * Returns the object without the given paths. Maps and lists that become empty are also
+     * removed.
      */
     static ObjectNode remove(ObjectNode object, FieldSet paths, @Nullable Schema schema) {
         return removeFromValue(object, paths, schema) instanceof ObjectNode left

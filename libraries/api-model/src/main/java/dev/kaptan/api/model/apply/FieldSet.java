@@ -77,6 +77,8 @@ final class FieldSet {
     }
 
     /**
+     * Parses a {@code fieldsV1} value.
+     *
      * @throws IllegalArgumentException if a key is not a valid path element
      */
     static FieldSet fromJson(JsonNode fields) {
@@ -161,12 +163,12 @@ final class FieldSet {
         return new FieldSet(both, shared);
     }
 
-    /** Returns this set without the other's paths, keeping their descendants. */
+    /** Returns this set minus the other set's exact paths. Paths below them are kept. */
     FieldSet difference(FieldSet other) {
         return difference(other, false);
     }
 
-    /** Returns this set without the other's paths and their descendants. */
+    /** Returns this set minus the other set's paths and all paths below them. */
     FieldSet recursiveDifference(FieldSet other) {
         return difference(other, true);
     }
@@ -183,7 +185,7 @@ final class FieldSet {
         return new FieldSet(left, rest);
     }
 
-    /** Returns a copy with additional top-level members and the given children. */
+    /** Returns a copy that adds {@code more} to the top-level members and replaces the children. */
     FieldSet with(SortedSet<PathElement> more, SortedMap<PathElement, FieldSet> others) {
         var all = new TreeSet<>(members);
         all.addAll(more);

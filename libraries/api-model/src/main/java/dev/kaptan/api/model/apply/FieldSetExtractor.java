@@ -55,7 +55,7 @@ final class FieldSetExtractor {
         }
     }
 
-    /** Returns the set extended with the declared parent fields of its paths. */
+    /** Returns the set plus each parent path that is a schema property rather than a map key. */
     static FieldSet withDeclaredParents(FieldSet set, @Nullable Schema schema) {
         var parents = new TreeSet<PathElement>();
         var children = new TreeMap<PathElement, FieldSet>();

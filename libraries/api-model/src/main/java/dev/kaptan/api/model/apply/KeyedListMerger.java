@@ -49,10 +49,7 @@ final class KeyedListMerger {
         }
     }
 
-    /**
-     * Indexes the live items. Items with a duplicate key are not merged: the configuration replaces
-     * them.
-     */
+    /** Indexes the live items by key. Omits duplicates, so that the applied item replaces them. */
     private void indexLive() {
         if (live == null) {
             return;
@@ -108,7 +105,7 @@ final class KeyedListMerger {
         }
     }
 
-    /** Returns whether another item of both lists comes first in the applied order. */
+    /** Returns whether another key that both lists have must be merged before this one. */
     private boolean isOutOfOrder(PathElement own) {
         return !shared.isEmpty() && !own.equals(shared.peek());
     }

@@ -16,9 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class LastAppliedAnnotation {
 
-    /**
-     * The only manager for which the annotation is read and updated. Using another name opts out.
-     */
+    /** The only field manager whose applies read and update the annotation. */
     static final String MANAGER = "kubectl";
 
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
@@ -54,7 +52,7 @@ final class LastAppliedAnnotation {
 
     /**
      * Updates the annotation, if the object has it, so that a later client-side apply knows which
-     * fields to delete. Removes it if it would be too large.
+     * fields to delete. Removes the annotation if it would be too large.
      *
      * @param object modified in place
      * @param config the applied configuration

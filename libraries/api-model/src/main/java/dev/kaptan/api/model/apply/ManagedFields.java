@@ -71,7 +71,9 @@ final class ManagedFields {
         }
     }
 
-    /** Writes the list into the object, or removes it if it is empty. */
+    /**
+     * Writes the object's {@code metadata.managedFields}, or removes it if there are no managers.
+     */
     void writeTo(ObjectNode object) {
         ObjectNode metadata = Json.ensureObject(object, "metadata");
         metadata.remove("managedFields");

@@ -9,17 +9,19 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** How a value is owned: as a whole, field by field, or item by item. */
+/** How server-side apply tracks ownership of a value: as a whole, per field, or per list item. */
 enum OwnershipGranularity {
     LEAF,
     MAP,
     LIST;
 
-    /** Types whose content the schema does not describe. */
+    /** The name suffixes of types whose content has no schema and is owned as a whole. */
     private static final List<String> OPAQUE = List.of(".RawExtension", ".FieldsV1");
 
     /**
-     * @param schema null for a schemaless field, whose granularity is deduced from the two values
+     * Returns the granularity for a field, given its schema and two of its values.
+     *
+     * @param schema null for a schemaless field, whose granularity is deduced from the values
      */
     static OwnershipGranularity of(
             @Nullable Schema schema, @Nullable JsonNode one, @Nullable JsonNode other) {

@@ -38,10 +38,10 @@ record PathElement(String text) implements Comparable<PathElement> {
     }
 
     /**
-     * Returns the element that identifies a list item. A missing key takes its default value.
+     * Returns the path element that identifies a list item. A missing key takes its default value.
      *
      * @param list the schema of the list, which must not be atomic
-     * @throws IllegalArgumentException if the item lacks all keys
+     * @throws IllegalArgumentException if the item has none of the key fields
      */
     static PathElement ofItem(Schema list, JsonNode item) {
         if (list.listType() == ListType.SET) {

@@ -11,12 +11,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Merges an applied configuration into an object. The configuration's leaf values win. */
+/**
+ * Merges an applied configuration into an object. Where both set a value, the configuration wins.
+ */
 final class StructuredMerge {
 
     private StructuredMerge() {}
 
     /**
+     * Returns the live object with the configuration merged in.
+     *
      * @throws IllegalArgumentException if a list item lacks its keys or two items have the same key
      */
     static ObjectNode merge(ObjectNode live, ObjectNode config, @Nullable Schema schema) {

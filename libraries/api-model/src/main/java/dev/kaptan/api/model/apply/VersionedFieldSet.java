@@ -4,7 +4,7 @@ package dev.kaptan.api.model.apply;
  * The fields that one manager owns.
  *
  * @param apiVersion the version that the paths refer to
- * @param time the time of the manager's last change in RFC 3339, or empty if it changed nothing
+ * @param time when the manager last changed the object (RFC 3339); empty if it never has
  */
 record VersionedFieldSet(FieldSet fields, String apiVersion, String time) {
 

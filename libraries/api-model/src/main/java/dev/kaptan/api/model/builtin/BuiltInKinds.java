@@ -16,7 +16,6 @@ public final class BuiltInKinds {
         return LazyHolder.KINDS;
     }
 
-    /** Loads the index once, on first use. */
     private static final class LazyHolder {
         static final Kinds KINDS =
                 new Kinds(

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads kinds from the index that is compiled from the kind declarations. */
+/** Reads kinds from {@code kinds.json}, which the build compiles from the kind declarations. */
 final class KindIndexReader {
 
     private static final List<String> ALL_VERBS =

@@ -62,7 +62,9 @@ final class KindStrategyFactory {
     private KindStrategyFactory() {}
 
     /**
-     * @throws IllegalArgumentException if the declaration names an unknown strategy
+     * Creates the strategy with the given class name, or the default strategy for an empty name.
+     *
+     * @throws IllegalArgumentException if the name is unknown
      */
     static KindStrategy named(String name) {
         return switch (name) {

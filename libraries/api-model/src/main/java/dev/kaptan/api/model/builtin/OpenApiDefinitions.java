@@ -24,14 +24,14 @@ public final class OpenApiDefinitions {
         return SCHEMAS.computeIfAbsent(name, missing -> READER.read(missing, definition(missing)));
     }
 
-    /** Returns the OpenAPI v2 definition with its descriptions. Each call reads it again. */
+    /** Returns an OpenAPI v2 definition, including its descriptions. The result is not cached. */
     public static ObjectNode openApi(String name) {
         ObjectNode definition = definition(name);
         definition.remove(Schema.OMITTED_WHEN_EMPTY);
         return definition;
     }
 
-    /** Whether upstream has a definition of that name. */
+    /** Returns whether upstream has an OpenAPI definition with this name. */
     public static boolean has(String name) {
         return OpenApiDefinitions.class.getResource("index/definitions/" + name + ".json") != null;
     }

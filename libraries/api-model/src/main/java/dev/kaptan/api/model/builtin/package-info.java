@@ -1,7 +1,4 @@
-/**
- * The built-in kinds, loaded from the index that the build compiles. This package does not serve
- * them.
- */
+/** The built-in kinds, loaded from an index that is generated at build time. */
 @NullMarked
 package dev.kaptan.api.model.builtin;
 

@@ -10,7 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.net.URI;
 
 /**
- * Requires the API review approval annotation on CRDs in the Kubernetes project's protected groups.
+ * Requires the {@code api-approved.kubernetes.io} annotation on CRDs in the Kubernetes project's
+ * own API groups.
  */
 final class ApiApprovalValidation {
 
@@ -26,7 +27,9 @@ final class ApiApprovalValidation {
         INVALID
     }
 
-    /** Requires the approval annotation, unless an update leaves the approval state unchanged. */
+    /**
+     * Validates the approval annotation. As upstream, an update may keep a missing or invalid one.
+     */
     static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors fieldErrors) {
         String group = Json.text(crd, "spec", "group");
         ApprovalState state = state(crd);

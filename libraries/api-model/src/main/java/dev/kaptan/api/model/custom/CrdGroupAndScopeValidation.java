@@ -37,7 +37,6 @@ final class CrdGroupAndScopeValidation {
         }
     }
 
-    /** Requires the value to be one of the supported values. */
     static void requireOneOf(
             JsonNode value, List<String> supported, String field, FieldErrors fieldErrors) {
         if (value.asString("").isEmpty()) {

@@ -22,6 +22,8 @@ final class CrdNamesValidation {
     }
 
     /**
+     * Validates {@code spec.names} or {@code status.acceptedNames}.
+     *
      * @param owner {@code spec} or {@code status}
      */
     static void validate(JsonNode names, String owner, FieldErrors fieldErrors) {
@@ -52,7 +54,9 @@ final class CrdNamesValidation {
     }
 
     /**
-     * @param hint the message prefix for names that may have uppercase letters, otherwise empty
+     * Validates a name as a DNS-1035 label.
+     *
+     * @param hint a prefix for the error message; if it is not empty, uppercase letters are allowed
      */
     private static void validateLabel(
             String name, String hint, String path, FieldErrors fieldErrors) {

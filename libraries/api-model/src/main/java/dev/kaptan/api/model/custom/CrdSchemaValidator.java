@@ -21,8 +21,8 @@ import java.util.TreeMap;
 final class CrdSchemaValidator {
 
     /**
-     * The keywords allowed at the root if the status subresource is enabled, so that the status
-     * schema can be extracted. These are upstream's Go field names, which its error message lists.
+     * The keywords allowed at the schema root if the status subresource is enabled. They are
+     * spelled as Go field names, because upstream's error message lists them that way.
      */
     private static final List<String> ALLOWED_AT_ROOT =
             List.of(

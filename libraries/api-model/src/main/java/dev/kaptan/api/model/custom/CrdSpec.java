@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A CRD spec with the field paths that upstream's errors use. Before validating, upstream moves
- * fields that are equal in all versions to the top of the spec: {@code spec.versions[0].schema}
- * becomes {@code spec.validation}.
+ * A view of a CRD spec that provides upstream's field paths for errors. If a field is equal in all
+ * versions, upstream reports it at the top of the spec: for example, {@code spec.validation}
+ * instead of {@code spec.versions[0].schema}.
  */
 record CrdSpec(JsonNode json) {
 

@@ -21,7 +21,7 @@ public final class CrdValidator {
     private final CrdSchemaValidator schemas;
 
     /**
-     * @param rules compiles {@code x-kubernetes-validations}
+     * Creates a validator that compiles {@code x-kubernetes-validations} with the given compiler.
      */
     public CrdValidator(ValidationRuleCompiler rules) {
         this.schemas = new CrdSchemaValidator(rules);
@@ -49,8 +49,8 @@ public final class CrdValidator {
     }
 
     /**
-     * Adds the storage version to the CRD's {@code status.storedVersions} in place. Called when
-     * preparing each create and update, which otherwise leave the status unchanged.
+     * Adds the storage version to the CRD's {@code status.storedVersions} in place. Called for
+     * every create and update.
      */
     public void recordStorageVersion(ObjectNode crd) {
         for (ObjectNode version : Json.objectsAt(crd, "spec", "versions")) {
@@ -73,7 +73,9 @@ public final class CrdValidator {
         return validate(crd, null);
     }
 
-    /** Validates an updated CRD. A previously accepted schema may remain unchanged. */
+    /**
+     * Validates an updated CRD. An unchanged schema is accepted even if it would now be rejected.
+     */
     public List<Cause> validateUpdate(ObjectNode crd, ObjectNode old) {
         return validate(crd, old);
     }
@@ -85,7 +87,9 @@ public final class CrdValidator {
         return fieldErrors.causes();
     }
 
-    /** Returns warnings for unrecognized formats that the old CRD did not have. */
+    /**
+     * Returns a warning for each unrecognized schema {@code format} that the old CRD did not have.
+     */
     public List<String> warnings(ObjectNode crd, @Nullable ObjectNode old) {
         List<String> known = old == null ? List.of() : UnknownSchemaFormats.of(old);
         return UnknownSchemaFormats.of(crd).stream()
@@ -122,7 +126,9 @@ public final class CrdValidator {
         }
     }
 
-    /** The fields that determine the names and paths of stored objects are immutable. */
+    /**
+     * Rejects changes to the fields that determine the names and storage paths of custom resources.
+     */
     private static void validateImmutableFields(
             ObjectNode crd, ObjectNode old, FieldErrors fieldErrors) {
         boolean established =

@@ -99,7 +99,8 @@ final class CrdVersionValidation {
     }
 
     /**
-     * Formats the versions like upstream's Go structs, without the fields that all versions share.
+     * Formats the versions for an error message as upstream does, omitting fields that are equal in
+     * all versions.
      */
     private static String format(CrdSpec spec) {
         return "["

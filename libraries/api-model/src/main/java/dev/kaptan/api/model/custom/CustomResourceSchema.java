@@ -60,7 +60,9 @@ public final class CustomResourceSchema {
     }
 
     /**
-     * @param openApi the {@code openAPIV3Schema} of a version of a valid CRD
+     * Compiles the schema of a CRD version.
+     *
+     * @param openApi the version's {@code openAPIV3Schema}, which must be valid
      * @param rules compiles {@code x-kubernetes-validations}
      */
     public static CustomResourceSchema of(ObjectNode openApi, ValidationRuleCompiler rules) {
@@ -77,9 +79,9 @@ public final class CustomResourceSchema {
     }
 
     /**
-     * Prunes {@code object} in place: removes unknown fields, and nulls that are neither allowed
-     * nor defaulted. Use it for client input, but not for the result of server-side apply, where
-     * such nulls are not allowed.
+     * Prunes {@code object} in place. Removes unknown fields, and nulls in fields that are not
+     * nullable and have no default. Do not use it on the result of server-side apply, where such
+     * nulls must fail validation.
      *
      * @return the paths of unknown fields, such as {@code spec.ports[0].foo}, in alphabetical order
      */

@@ -46,7 +46,7 @@ final class PrinterColumnValidation {
         }
     }
 
-    /** Returns whether a non-empty path starts with a dot, and reports an error if not. */
+    /** Returns whether a JSONPath starts with a dot, and reports an error if it does not. */
     static boolean isSimplePath(String path, String field, FieldErrors fieldErrors) {
         if (!path.startsWith(".")) {
             fieldErrors.invalid(field, path, "must be a simple json path starting with .");

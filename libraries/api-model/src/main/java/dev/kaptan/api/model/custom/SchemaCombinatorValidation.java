@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Validates the use of {@code anyOf}, {@code allOf}, {@code oneOf} and {@code not} in a CRD schema.
+ * Validates the combinators in a CRD schema: {@code anyOf}, {@code allOf}, {@code oneOf} and {@code
+ * not}.
  */
 final class SchemaCombinatorValidation {
 
     private static final List<String> LISTS = List.of("anyOf", "allOf", "oneOf");
 
-    /** The structural keywords that combinators may not use, with upstream's message for each. */
+    /**
+     * The keywords that are forbidden inside combinators such as {@code anyOf}, with upstream's
+     * messages.
+     */
     private static final Map<String, String> STRUCTURAL_KEYWORDS =
             Map.ofEntries(
                     Map.entry("type", "must be empty to be structural"),
@@ -36,9 +40,11 @@ final class SchemaCombinatorValidation {
     private SchemaCombinatorValidation() {}
 
     /**
-     * @param skipAnyOf whether to skip {@code anyOf}, because it only lists the types of an
-     *     int-or-string
-     * @param skipFirst the same for the {@code anyOf} in the first {@code allOf} entry
+     * Validates a schema's combinators. An {@code anyOf} that only lists the two int-or-string
+     * types is exempt.
+     *
+     * @param skipAnyOf whether the schema's own {@code anyOf} is exempt
+     * @param skipFirst whether the {@code anyOf} in the first {@code allOf} entry is exempt
      */
     static void validate(
             JsonNode schema,
@@ -85,7 +91,10 @@ final class SchemaCombinatorValidation {
         });
     }
 
-    /** Requires every field that the root's combinators mention to be declared outside them too. */
+    /**
+     * Requires every field that appears inside the root schema's combinators to also be declared
+     * outside them.
+     */
     static void requireDeclared(JsonNode schema, String path, FieldErrors fieldErrors) {
         requireDeclared(schema, schema, path, path, fieldErrors);
     }

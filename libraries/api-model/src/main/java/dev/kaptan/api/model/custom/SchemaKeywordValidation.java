@@ -24,10 +24,10 @@ final class SchemaKeywordValidation {
                     "$ref");
 
     /**
-     * The position of a subschema.
+     * The position of a subschema in a CRD schema.
      *
      * @param noDefaults why defaults are not allowed here, or empty if they are
-     * @param inMetadata whether it describes an object's type or metadata fields
+     * @param inMetadata whether it is within {@code apiVersion}, {@code kind} or {@code metadata}
      */
     private record SchemaLocation(
             String path, boolean root, String noDefaults, boolean inMetadata) {

@@ -15,7 +15,8 @@ import java.util.Map;
 /**
  * Validates that a schema is <a
  * href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">structural</a>:
- * every node has a type, and combinators only restrict fields that are declared outside them.
+ * every subschema has a type, and combinators such as {@code anyOf} only restrict fields that are
+ * declared outside them.
  */
 final class StructuralSchemaValidation {
 
@@ -38,7 +39,7 @@ final class StructuralSchemaValidation {
 
     private StructuralSchemaValidation() {}
 
-    /** Returns the errors in alphabetical order. */
+    /** Validates that a schema is structural, and returns the errors sorted by field path. */
     static List<Cause> validate(JsonNode schema, String path) {
         var rules = new StructuralSchemaValidation();
         rules.validateNode(schema, SchemaLevel.ROOT, path);
@@ -118,8 +119,8 @@ final class StructuralSchemaValidation {
     }
 
     /**
-     * An int-or-string may list its two types in {@code anyOf}, either directly or in the first
-     * {@code allOf}.
+     * Validates {@code anyOf} and the other combinators, exempting the two standard int-or-string
+     * patterns.
      */
     private void validateCombinators(JsonNode schema, String path) {
         boolean any = schema.path("anyOf").equals(INT_OR_STRING);

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds unrecognized formats in a CRD's schemas. They are never validated, and upstream warns about
- * them.
+ * Finds unrecognized {@code format} values in a CRD's schemas. As upstream, they cause a warning
+ * and are otherwise ignored.
  */
 final class UnknownSchemaFormats {
 

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes custom resources, which have a CRD schema instead of a Go type. Their metadata is typed
- * like that of any object.
+ * Decodes custom resources, which have a CRD schema instead of a Go type. Their metadata is decoded
+ * as ObjectMeta.
  */
 final class CustomResourceDecoder {
 

@@ -184,7 +184,7 @@ final class GoJsonSyntaxChecker {
         return at == text.length ? (byte) ' ' : text[at];
     }
 
-    /** Consumes the next byte, or throws if it is not the expected one. */
+    /** Consumes the next byte if {@code fits} is true, or else throws a syntax error. */
     private void expect(boolean fits, String context) throws SyntaxException {
         if (!fits) {
             throw unexpected(context);

@@ -38,6 +38,8 @@ public final class ObjectDecoder {
     private ObjectDecoder() {}
 
     /**
+     * The result of decoding a request body.
+     *
      * @param object the object in canonical form, without unknown fields, nulls or defaults
      * @param warnings one per unknown or duplicate field if field validation is {@code Warn}
      */
@@ -78,7 +80,10 @@ public final class ObjectDecoder {
         return finish(kind, tree, validation, unknown -> strictErrors(body, format, unknown));
     }
 
-    /** Like {@link #decode}, for the result of a patch. Modifies {@code tree}. */
+    /**
+     * Like {@link #decode}, but for an already parsed object, such as the result of a patch.
+     * Modifies {@code tree}.
+     */
     public static DecodedObject check(Kind kind, ObjectNode tree, FieldValidation validation) {
         return finish(
                 kind,
@@ -197,7 +202,7 @@ public final class ObjectDecoder {
         return new DecodedObject(tree, found.stream().flatMap(ObjectDecoder::warnings).toList());
     }
 
-    /** Splits a joined YAML error into one warning per line, as upstream does. */
+    /** Splits a multi-line YAML error into one warning per line, as upstream does. */
     private static Stream<String> warnings(String strictError) {
         return strictError.startsWith(YAML_ERRORS)
                 ? strictError.substring(YAML_ERRORS.length()).lines().map(String::strip)
@@ -214,7 +219,10 @@ public final class ObjectDecoder {
         return unknown;
     }
 
-    /** Lists duplicate fields first, as upstream does for unstructured objects. */
+    /**
+     * Returns the errors for duplicate fields, followed by those for unknown fields, as upstream
+     * orders them.
+     */
     private static List<String> repeatedFirst(List<String> repeated, List<String> unknown) {
         var strictErrors = new ArrayList<>(repeated);
         unknown.forEach(path -> strictErrors.add(unknown(path)));

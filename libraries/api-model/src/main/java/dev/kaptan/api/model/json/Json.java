@@ -39,7 +39,7 @@ public final class Json {
             READER.with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
     private static final ObjectWriter WRITER = MAPPER.writer();
 
-    /** The maximum number of nesting levels that lists, tables and reviews add around an object. */
+    /** The nesting depth reserved for wrapping an object in a List, Table or AdmissionReview. */
     private static final int MAX_WRAPPER_DEPTH = 10;
 
     private static final ObjectWriter EMBEDDABLE =
@@ -96,8 +96,8 @@ public final class Json {
     }
 
     /**
-     * Like {@link #parse(byte[])}, but merges objects under a duplicate field name, as typed
-     * decoding does.
+     * Like {@link #parse(byte[])}, but merges the object values of duplicate fields, as Go does
+     * when it decodes into a struct.
      */
     public static JsonNode parseMerging(byte[] json) {
         try {
@@ -127,10 +127,10 @@ public final class Json {
     }
 
     /**
-     * A field to report to the user.
+     * A duplicate or unknown field to report to the user.
      *
      * @param path for example {@code spec.containers[0].image}
-     * @param duplicate whether it already occurred in the same object
+     * @param duplicate whether the field already occurred in the same object
      */
     public record FlaggedField(String path, boolean duplicate) {}
 
@@ -151,9 +151,10 @@ public final class Json {
     }
 
     /**
-     * Like {@link #bytes}, for an object that must remain parseable when embedded in a list.
+     * Like {@link #bytes}, but reserves nesting depth so that the object can still be parsed inside
+     * a List.
      *
-     * @throws MalformedBodyException if it is nested too deeply for that
+     * @throws MalformedBodyException if the object is nested too deeply
      */
     public static byte[] embeddableBytes(JsonNode tree) {
         try {
@@ -172,8 +173,8 @@ public final class Json {
     }
 
     /**
-     * Returns an int node if the value fits, as the parser does, because Jackson's int and long
-     * nodes are never equal.
+     * Returns a JSON number of the type that the parser would create, because Jackson's IntNode
+     * never equals a LongNode.
      */
     public static JsonNode number(long value) {
         boolean small = value >= Integer.MIN_VALUE && value <= Integer.MAX_VALUE;
@@ -182,7 +183,7 @@ public final class Json {
                 : JsonNodeFactory.instance.numberNode(value);
     }
 
-    /** Returns the node at a path of field names, or a missing node. */
+    /** Returns the value at a path of field names, or a {@code MissingNode} if it is absent. */
     public static JsonNode at(JsonNode tree, String... path) {
         JsonNode node = tree;
         for (String name : path) {
@@ -223,7 +224,7 @@ public final class Json {
         return node;
     }
 
-    /** Returns the elements of an array as strings; none for a missing node. */
+    /** Returns the elements of an array as strings, or an empty list if the array is absent. */
     public static List<String> strings(JsonNode array) {
         return array.valueStream().map(each -> each.asString("")).toList();
     }

@@ -8,9 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Compares trees like upstream's {@code equality.Semantic}: empty equals missing, and numbers are
- * compared by value. Clients drop empty lists and maps in a read-modify-write, and that must not
- * count as a change.
+ * Compares JSON trees like upstream's {@code equality.Semantic}. Numbers are compared by value. An
+ * empty list or map equals an absent one, because clients drop them in a read-modify-write.
  */
 public final class SemanticEquality {
 

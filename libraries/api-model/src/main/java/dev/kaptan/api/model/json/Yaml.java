@@ -43,6 +43,8 @@ public final class Yaml {
     }
 
     /**
+     * A parsed YAML document.
+     *
      * @param duplicateKeys one message per repeated key, such as {@code line 4: key "a" already set
      *     in map}
      */
@@ -75,7 +77,7 @@ public final class Yaml {
         throw new MalformedBodyException("the document is not a YAML mapping", 0);
     }
 
-    /** Returns the duplicate key messages described in {@link ParsedYaml}. */
+    /** Parses a document and returns one message per duplicate key. */
     public static List<String> duplicateKeys(byte[] yaml) {
         return YamlReader.read(yaml).duplicateKeys();
     }

@@ -41,7 +41,9 @@ final class YamlReader {
      */
     private static final long MAX_ALIAS_EXPANSION = 3 * 1024 * 1024;
 
-    /** The characters that each node counts against the alias expansion limit, besides its text. */
+    /**
+     * The fixed cost, in characters, that each YAML value counts towards the alias expansion limit.
+     */
     private static final int NODE_OVERHEAD = 16;
 
     private final Iterator<Event> events;
@@ -56,6 +58,8 @@ final class YamlReader {
     }
 
     /**
+     * Parses the first YAML document and collects its duplicate keys.
+     *
      * @throws MalformedBodyException if the text is not YAML
      */
     static Yaml.ParsedYaml read(byte[] yaml) {

@@ -67,17 +67,14 @@ final class YamlScalarResolver {
         return node(integer.group(1).equals("-") ? value.negate() : value);
     }
 
-    /** Returns the node that parsing the same number as JSON would create. */
+    /** Converts an integer to the JsonNode type that the JSON parser would create for it. */
     private static JsonNode node(BigInteger value) {
         return value.bitLength() < Long.SIZE
                 ? Json.number(value.longValue())
                 : NODES.numberNode(value);
     }
 
-    /**
-     * Returns the node for a float: an integer node if it has no fraction, or null if it is
-     * infinite.
-     */
+    /** Converts a float to JSON, as an integer if it has no fraction. Returns null for infinity. */
     private static @Nullable JsonNode floatNode(double value) {
         if (Double.isInfinite(value)) {
             return null;

@@ -19,6 +19,8 @@ public final class JsonPath {
     }
 
     /**
+     * Compiles a JSONPath expression.
+     *
      * @throws IllegalArgumentException if the path is malformed, with the offset of the error
      */
     public static JsonPath compile(String path) {

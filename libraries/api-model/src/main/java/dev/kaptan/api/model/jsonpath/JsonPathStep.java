@@ -37,7 +37,7 @@ sealed interface JsonPathStep {
         }
     }
 
-    /** Selects the node and all its descendants. */
+    /** Selects a value and all values nested in it ({@code ..}). */
     record Descendants() implements JsonPathStep {
         @Override
         public Stream<JsonNode> select(JsonNode node) {
@@ -46,7 +46,8 @@ sealed interface JsonPathStep {
     }
 
     /**
-     * Selects the elements that satisfy a comparison or, without an operator, that have the path.
+     * A {@code [?(...)]} filter. Selects the elements whose value at {@code path} satisfies the
+     * comparison, or merely exists if there is no operator.
      */
     record Filter(List<JsonPathStep> path, String operator, @Nullable JsonNode expected)
             implements JsonPathStep {

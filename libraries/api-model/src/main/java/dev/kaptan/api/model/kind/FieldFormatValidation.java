@@ -23,12 +23,17 @@ final class FieldFormatValidation {
 
     private FieldFormatValidation() {}
 
-    /** Returns the fields that have a format, such as {@code io.k8s.api.core.v1.HostAlias.ip}. */
+    /**
+     * Returns the names of the fields that have a format rule, such as {@code
+     * io.k8s.api.core.v1.HostAlias.ip}.
+     */
     static Set<String> known() {
         return FIELDS.names();
     }
 
     /**
+     * Validates the formats of an object's own fields.
+     *
      * @param type the full name of the object's type
      * @param prefix the path prefix of the object's fields, such as {@code spec.}
      */

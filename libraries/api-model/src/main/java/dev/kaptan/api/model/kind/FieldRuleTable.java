@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 record FieldRuleTable(Map<String, List<FieldRule>> fields) {
 
     /**
-     * The entry for one field.
+     * The rule for one field, written as {@code name} or {@code name:qualifier}.
      *
-     * @param qualifier the qualifier after the colon, or empty
+     * @param qualifier the rule's argument, such as a format; empty if there is none
      */
     record FieldRule(String name, String qualifier) {
         private static FieldRule read(String text) {

@@ -3,8 +3,8 @@ package dev.kaptan.api.model.kind;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The strategy for kinds without a status whose generation increments on every change outside the
- * metadata.
+ * The strategy for kinds that have a generation but no status. Any change outside the metadata
+ * increments the generation.
  */
 public class GenerationStrategy implements KindStrategy {
 

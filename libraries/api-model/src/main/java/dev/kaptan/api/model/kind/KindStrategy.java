@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Kind-specific behavior that a declaration cannot express, like upstream's registry strategies.
- * Implementations are stateless. The {@code prepare...} methods and {@code applyDefaults} modify
- * their first argument, but never {@code old}. Validation receives defaulted objects.
+ * Kind-specific API behavior, like upstream's registry strategies. Implementations are stateless.
+ * The {@code prepare...} methods and {@code applyDefaults} modify their first argument, but never
+ * {@code old}. Validation receives defaulted objects.
  */
 public interface KindStrategy {
 
@@ -37,12 +37,12 @@ public interface KindStrategy {
      */
     default void prepareForUpdate(ObjectNode object, ObjectNode old) {}
 
-    /** Restores everything except the status. */
+    /** Prepares a status update by restoring the old values of everything except the status. */
     default void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {}
 
     /**
-     * Returns the strategy of a subresource that exposes the object itself, such as {@code
-     * approval}. Returns null if the subresource exposes another kind or is not served.
+     * Returns the strategy for a subresource that reads and writes the whole object, such as {@code
+     * approval}. Returns null for any other subresource.
      */
     default @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
         return null;
@@ -84,7 +84,7 @@ public interface KindStrategy {
         return List.of();
     }
 
-    /** Whether a PUT of an object that does not exist creates it. */
+    /** Returns whether a PUT creates an object that does not exist. */
     default boolean allowsCreateOnUpdate() {
         return false;
     }
@@ -104,15 +104,12 @@ public interface KindStrategy {
     }
 
     /**
-     * Marks an object as being deleted or adds a finalizer to it. Modifies {@code object}, whose
-     * deletion timestamp is already set. Called only for the first delete request.
+     * Makes kind-specific changes, such as adding a finalizer, on an object's first delete request.
+     * Modifies {@code object}, whose deletion timestamp is already set.
      */
     default void prepareForDeletion(ObjectNode object, ObjectNode old, Instant now) {}
 
-    /**
-     * Returns the propagation policy for deletes that specify none ({@code background} or {@code
-     * orphan}).
-     */
+    /** Returns the propagation policy to use if a delete request specifies none. */
     default PropagationPolicy defaultPropagation() {
         return PropagationPolicy.BACKGROUND;
     }

@@ -11,7 +11,7 @@ public final class KindStrategySupport {
 
     private KindStrategySupport() {}
 
-    /** Replaces the client's status with an empty one, because such kinds always have a status. */
+    /** Sets the object's status to an empty object, discarding any status that the client sent. */
     public static void resetStatus(ObjectNode object) {
         object.putObject("status");
     }

@@ -22,6 +22,8 @@ public final class Kinds {
     private final Map<String, List<String>> versions = new LinkedHashMap<>();
 
     /**
+     * Creates a set of kinds.
+     *
      * @throws IllegalArgumentException if two kinds have the same group, version and kind
      */
     public Kinds(Collection<Kind> kinds) {

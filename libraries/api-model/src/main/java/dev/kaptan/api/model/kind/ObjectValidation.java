@@ -57,8 +57,8 @@ public final class ObjectValidation {
     }
 
     /**
-     * Omits errors that the stored object has too. Such an object predates the rule, and its owner
-     * must still be able to update, fix and delete it.
+     * Omits the errors that the stored object also has, so that an object that predates a
+     * validation rule can still be updated and deleted.
      */
     private static List<Cause> newErrors(Kind kind, List<Cause> causes, ObjectNode old) {
         if (causes.isEmpty() || kind.strategy().customSchema() != null) {

@@ -35,7 +35,7 @@ public record PrinterColumn(
          */
         record CrdPath(JsonPath path) implements CellSource {}
 
-        /** A named function from the table package. */
+        /** A value computed by a Java function that is registered under this name. */
         record ComputedValue(String function) implements CellSource {}
     }
 }

@@ -17,16 +17,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Applies the table-driven rules of built-in types that no strategy covers: required fields and
- * {@link FieldFormatValidation}.
+ * Validates the required fields and {@link FieldFormatValidation field formats} of built-in types,
+ * using rule tables.
  */
 final class RequiredFieldValidation {
 
     private static final FieldRuleTable FIELDS = FieldRuleTable.read("required-fields.txt");
 
-    /**
-     * The maximum number of errors that are reported and deduplicated, which takes quadratic time.
-     */
+    /** The maximum number of errors to report, because removing duplicates takes quadratic time. */
     private static final int MAX_COMPARED = 100;
 
     private final FieldErrors errors = new FieldErrors();
@@ -109,7 +107,7 @@ final class RequiredFieldValidation {
         validateAbsentStructs(schema, object, prefix);
     }
 
-    /** A missing required struct is validated as one whose fields are all empty. */
+    /** Validates each missing required struct as if it were present but empty. */
     private void validateAbsentStructs(Schema schema, ObjectNode object, String prefix) {
         for (String name : schema.required()) {
             Schema property = schema.property(name);

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param label the name used in selectors, for example {@code spec.nodeName}
  * @param paths dotted paths, tried in order until one has a non-empty value
- * @param fallback the value to use if none has
+ * @param fallback the value to use if all paths are empty
  */
 public record SelectableField(String label, java.util.List<String> paths, String fallback) {
 

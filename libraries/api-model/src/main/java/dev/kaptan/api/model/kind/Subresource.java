@@ -6,10 +6,10 @@ import java.util.List;
  * A subresource such as {@code pods/log}.
  *
  * @param name for example {@code status}, {@code scale} or {@code log}
- * @param group the group of its request and response kind; empty for the core group and for the
- *     parent's group
- * @param version the version of that kind
- * @param kind its request and response kind, for discovery
+ * @param group the API group of {@code kind}; empty for the core group or the parent resource's
+ *     group
+ * @param version the API version of {@code kind}
+ * @param kind the request and response kind that discovery lists
  * @param verbs any of {@code get}, {@code patch}, {@code update} and {@code create}
  * @param scale the field paths of the {@code scale} subresource; null for others
  */

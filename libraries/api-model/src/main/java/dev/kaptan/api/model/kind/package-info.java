@@ -1,6 +1,6 @@
 /**
- * Declarative descriptions of kinds, with a small strategy for behavior that data cannot express.
- * This package neither stores nor serves objects.
+ * Descriptions of API kinds, and the strategies that implement kind-specific behavior. This package
+ * neither stores nor serves objects.
  */
 @NullMarked
 package dev.kaptan.api.model.kind;

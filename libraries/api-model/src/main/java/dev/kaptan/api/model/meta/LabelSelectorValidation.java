@@ -15,9 +15,7 @@ public final class LabelSelectorValidation {
 
     private LabelSelectorValidation() {}
 
-    /**
-     * @param path the field path of the selector
-     */
+    /** Validates the label selector at the given field path. */
     public static void validate(JsonNode selector, String path, FieldErrors errors) {
         errors.addAll(
                 ObjectMetaValidation.validateLabels(
@@ -44,7 +42,7 @@ public final class LabelSelectorValidation {
         validateValues(expression, path, errors);
     }
 
-    /** Checks that values are present exactly if the operator takes values. */
+    /** Requires {@code values} for In and NotIn, and forbids them for Exists and DoesNotExist. */
     public static void validateValueCount(JsonNode expression, String path, FieldErrors errors) {
         boolean hasValues = !expression.path("values").isEmpty();
         switch (expression.path("operator").asString("")) {

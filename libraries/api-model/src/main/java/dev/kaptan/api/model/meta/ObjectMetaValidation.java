@@ -117,7 +117,8 @@ public final class ObjectMetaValidation {
     }
 
     /**
-     * Requires domain-qualified finalizers on built-in kinds. Custom resources only get a warning.
+     * Rejects finalizer names that are neither standard nor domain-qualified. Custom resources get
+     * only a warning instead.
      */
     public static void requireQualifiedFinalizers(ObjectNode object, FieldErrors errors) {
         JsonNode finalizers = Json.at(object, "metadata", "finalizers");

@@ -36,9 +36,7 @@ public final class DomainNameValidation {
                                 + "')");
     }
 
-    /**
-     * Validates a domain-prefixed path such as {@code acme.io/foo}, which names an implementation.
-     */
+    /** Validates a domain-prefixed path such as {@code acme.io/foo}. */
     public static List<String> prefixedPath(String text) {
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1) {

@@ -20,7 +20,7 @@ public final class NameValidation {
     private static final String PORT_LETTERS = "[-a-z0-9]+";
     private static final String RELAXED_ENV = "[ -<>-~]+";
 
-    /** The unit of the maximum length in upstream's messages. */
+    /** The unit in upstream's message "must be no more than N characters". */
     private static final String CHARACTERS = "characters";
 
     private static final String BYTES = "bytes";
@@ -143,7 +143,7 @@ public final class NameValidation {
         return DNS_SUBDOMAIN.check(value);
     }
 
-    /** Validates a wildcard Ingress host, which matches all names with one more label. */
+    /** Validates a wildcard Ingress host such as {@code *.example.com}. */
     public static List<String> wildcardSubdomain(String value) {
         return WILDCARD.check(value);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts CRD schemas to Swagger 2.0, which cannot express all their features. Clients validate
- * objects against the result, so it must be permissive wherever information is lost.
+ * Converts CRD schemas to Swagger 2.0, which cannot express all their features. Such features are
+ * loosened or dropped, so that client-side validation never rejects a valid object.
  */
 final class CrdSchemaV2Converter {
 

@@ -30,7 +30,7 @@ final class JsonToProtobufMapping {
     static final FieldEncoder NUMBER =
             (out, field, value) -> out.writeDouble(field, value.doubleValue());
 
-    /** Encodes any value as YAML (a superset of JSON) in the second field of a message. */
+    /** Encodes a value as gnostic's {@code Any} message, whose field 2 holds YAML or JSON text. */
     static final FieldEncoder ANY =
             (out, field, value) ->
                     wrap(out, field, inner -> inner.writeString(2, value.toString()));
@@ -53,7 +53,7 @@ final class JsonToProtobufMapping {
         return this;
     }
 
-    /** Sets the field that receives the {@code x-} extension members as named values. */
+    /** Maps the {@code x-} vendor extensions to the given protobuf field, as name-value pairs. */
     JsonToProtobufMapping extensions(int field) {
         return member(EXTENSION, field, ANY);
     }

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Builds the {@code /openapi} documents for a set of kinds, as fragments that the caller caches.
+ * Builds the {@code /openapi} documents for a set of kinds. Each document is a list of byte
+ * fragments, which the caller can cache separately.
  */
 public final class OpenApiDocumentBuilder {
 
@@ -35,6 +36,8 @@ public final class OpenApiDocumentBuilder {
     private final Map<String, List<Kind>> byV3Path = new LinkedHashMap<>();
 
     /**
+     * Creates a builder for the given kinds.
+     *
      * @param gitVersion shown as the documents' version, for example {@code v1.36.0}
      */
     public OpenApiDocumentBuilder(Kinds kinds, String gitVersion) {
@@ -52,7 +55,10 @@ public final class OpenApiDocumentBuilder {
         return document(OpenApiDocumentFormat.V2_JSON, kinds.all());
     }
 
-    /** Returns {@link #v2} as the gnostic project's {@code openapi.v2.Document} message. */
+    /**
+     * Returns the {@code /openapi/v2} document in protobuf, as gnostic's {@code
+     * openapi.v2.Document}.
+     */
     public List<OpenApiFragment> v2Protobuf() {
         return document(OpenApiDocumentFormat.V2_PROTOBUF, kinds.all());
     }
@@ -82,7 +88,7 @@ public final class OpenApiDocumentBuilder {
         return document(OpenApiDocumentFormat.V3_JSON, served);
     }
 
-    /** Returns whether {@code other} has the same document at one of {@link #v3Paths}. */
+    /** Returns whether {@code other} would build the same OpenAPI v3 document for this path. */
     public boolean hasSameV3(String path, OpenApiDocumentBuilder other) {
         return Objects.equals(byV3Path.get(path), other.byV3Path.get(path));
     }
@@ -143,8 +149,8 @@ public final class OpenApiDocumentBuilder {
     }
 
     /**
-     * Returns the definitions that a CRD adds. They never replace a built-in definition or that of
-     * another CRD.
+     * Returns the names of the definitions that a CRD adds, skipping built-in and already taken
+     * names.
      */
     private static List<String> customNames(Kind kind, Set<String> taken) {
         return isCustom(kind)

@@ -17,8 +17,8 @@ import java.util.Map;
 enum OpenApiDocumentFormat {
     V2_JSON,
     /**
-     * Each fragment is a separate {@code openapi.v2.Document} message. Concatenated messages parse
-     * as one, with their repeated fields appended ("Last One Wins" in protobuf's encoding guide).
+     * OpenAPI v2 in protobuf. Each fragment is a separate {@code openapi.v2.Document} message,
+     * because protobuf parses concatenated messages as one merged message.
      */
     V2_PROTOBUF,
     V3_JSON;
@@ -70,9 +70,7 @@ enum OpenApiDocumentFormat {
                 });
     }
 
-    /**
-     * @param definitions Swagger 2.0 definitions by name
-     */
+    /** Encodes Swagger 2.0 definitions, keyed by name, as a fragment in this format. */
     byte[] definitions(Map<String, ObjectNode> definitions) {
         ObjectNode all = Json.object();
         definitions.forEach((name, each) ->

@@ -10,16 +10,18 @@ import java.util.function.Supplier;
  */
 public sealed interface OpenApiFragment {
 
-    /** Encodes the fragment on each call. */
+    /** Returns a supplier that encodes the fragment again on each call. */
     Supplier<byte[]> bytes();
 
     /**
      * A fragment that depends on only one kind.
      *
-     * @param key identifies the content among the kind's fragments, for caching
+     * @param key the cache key, which distinguishes the fragments of one kind
      */
     record KindFragment(Kind kind, String key, Supplier<byte[]> bytes) implements OpenApiFragment {}
 
-    /** Punctuation, the header, or the built-in definitions that a document refers to. */
+    /**
+     * A fragment that belongs to no single kind: the header, a separator, or built-in definitions.
+     */
     record SharedFragment(Supplier<byte[]> bytes) implements OpenApiFragment {}
 }

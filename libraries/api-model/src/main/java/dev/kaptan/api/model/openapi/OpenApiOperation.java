@@ -5,13 +5,13 @@ import java.util.List;
 /**
  * An OpenAPI operation: one HTTP method on one path.
  *
- * @param method in lowercase
+ * @param method the HTTP method in lowercase
  * @param id upstream's operationId, from which generated clients derive their method names
  * @param action {@code x-kubernetes-action}; empty for paths that serve no object
- * @param request the definition of the request body, or empty if there is none
- * @param response the definition of the response, or empty for plain text
- * @param typed whether strategic merge patches are accepted; kubectl chooses its patch type from
- *     the document
+ * @param request the definition name of the request body, or empty if there is none
+ * @param response the definition name of the response, or empty for plain text
+ * @param typed whether the kind accepts strategic merge patches, which kubectl checks before it
+ *     patches
  */
 record OpenApiOperation(
         String method,

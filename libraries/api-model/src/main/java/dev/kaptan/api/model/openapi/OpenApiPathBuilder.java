@@ -22,6 +22,8 @@ final class OpenApiPathBuilder {
     private final GroupVersionKind own;
 
     /**
+     * Creates a builder for one kind.
+     *
      * @param definitions returns the definition name of a kind, or an empty string if it is unknown
      */
     OpenApiPathBuilder(Kind kind, Function<GroupVersionKind, String> definitions) {

@@ -79,8 +79,8 @@ final class OpenApiV2ProtobufEncoder {
             parameter().member("type", 5, TEXT).member("uniqueItems", 19, BOOLEAN);
 
     /**
-     * Encodes a parameter in its three nested oneof messages: inline or reference, body or
-     * non-body, and location.
+     * Encodes an OpenAPI parameter, wrapped in the nested oneof messages that gnostic's schema
+     * requires.
      */
     private static final FieldEncoder PARAMETER =
             (out, field, value) ->

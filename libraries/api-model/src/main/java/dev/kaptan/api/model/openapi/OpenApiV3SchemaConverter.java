@@ -55,8 +55,8 @@ final class OpenApiV3SchemaConverter {
     }
 
     /**
-     * OpenAPI 3.0 does not allow siblings of a reference, so it is wrapped in {@code allOf} if it
-     * has any.
+     * Sets a schema's {@code $ref}. Wraps it in {@code allOf} if the schema has other keywords,
+     * which OpenAPI 3.0 does not allow next to it.
      */
     private static void setReference(ObjectNode schema, String ref) {
         if (ref.isEmpty()) {

@@ -16,6 +16,8 @@ final class ReferencedSchemaCollector {
     private ReferencedSchemaCollector() {}
 
     /**
+     * Returns the root definitions and all definitions that they refer to, by name.
+     *
      * @param source looks up an OpenAPI v2 definition by name
      */
     static Map<String, ObjectNode> of(

@@ -14,7 +14,7 @@ import java.math.BigDecimal;
 /** Applies JSON Patches (<a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>). */
 public final class JsonPatch {
 
-    /** Upstream's limit, which stops a single request from tying up the server. */
+    /** Upstream's limit on the number of operations in one patch. */
     private static final int MAX_OPERATIONS = 10_000;
 
     /**
@@ -52,8 +52,8 @@ public final class JsonPatch {
     }
 
     /**
-     * Like {@link #apply}, for admission webhook patches: {@code replace} adds a missing key.
-     * Upstream's library does this, and webhooks rely on it.
+     * Like {@link #apply}, but {@code replace} adds the key if it is missing. Upstream's library
+     * does this, and admission webhooks rely on it.
      *
      * @throws ApiException as for {@link #apply}
      */
@@ -62,8 +62,8 @@ public final class JsonPatch {
     }
 
     /**
-     * Like {@link #applyWebhookPatch}, for admission policy patches, whose {@code test} operations
-     * are conditions. Returns null if one fails.
+     * Like {@link #applyWebhookPatch}, but returns null if a {@code test} operation fails.
+     * Admission policies use such tests as conditions.
      *
      * @throws ApiException as for {@link #apply}
      */
@@ -230,8 +230,8 @@ public final class JsonPatch {
     }
 
     /**
-     * Creates the error of upstream's library for a missing path, which distinguishes a missing
-     * parent from a missing key.
+     * Creates upstream's error for a missing path. The message depends on whether the parent
+     * exists.
      */
     private ApiException missing(String operation, JsonPointer path) {
         boolean parentThere = !path.isRoot() && path.parent().resolve(document).isContainer();

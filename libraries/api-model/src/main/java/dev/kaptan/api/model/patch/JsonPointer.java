@@ -49,7 +49,7 @@ record JsonPointer(String text, List<String> tokens) {
                 && tokens.subList(0, other.tokens.size()).equals(other.tokens);
     }
 
-    /** Returns the node at this pointer, or a missing node. */
+    /** Returns the value at this pointer, or a {@code MissingNode} if it is absent. */
     JsonNode resolve(JsonNode document) {
         JsonNode node = document;
         for (String token : tokens) {

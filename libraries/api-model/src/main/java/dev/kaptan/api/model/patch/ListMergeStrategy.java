@@ -23,14 +23,17 @@ import java.util.Map;
 sealed interface ListMergeStrategy {
 
     /**
-     * @param order the keys or values in the requested order, or a missing node
-     * @param deletions the primitives to remove, or a missing node
+     * The patch directives for one list. An absent directive is a {@code MissingNode}.
+     *
+     * @param order the value of {@code $setElementOrder}
+     * @param deletions the value of {@code $deleteFromPrimitiveList}
      */
     record ListDirectives(JsonNode order, JsonNode deletions) {
 
         /**
-         * @throws ApiException BadRequest if the patch's elements contradict its own order
-         *     directive
+         * Checks that the patch lists its elements in the order of {@code $setElementOrder}.
+         *
+         * @throws ApiException BadRequest if it does not
          */
         void checkOrder(ArrayNode changes, List<JsonNode> found, List<JsonNode> desired) {
             int next = 0;
@@ -100,7 +103,7 @@ sealed interface ListMergeStrategy {
         }
     }
 
-    /** Merges objects that a key field identifies. */
+    /** Merges a list of objects by their merge key, such as {@code name} for containers. */
     record MergeByKey(String key, @Nullable Schema schema) implements ListMergeStrategy {
 
         @Override
@@ -135,7 +138,8 @@ sealed interface ListMergeStrategy {
         }
 
         /**
-         * Applies a delete directive, and returns whether the directive replaces the whole list.
+         * Handles an element's {@code $patch} directive: applies {@code delete}, and returns true
+         * for {@code replace}.
          */
         private boolean applyDirective(List<JsonNode> merged, JsonNode change) {
             switch (directive(change)) {

@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Orders a list after a strategic merge. Elements in the patch follow the patch's order.
- * Server-only elements keep their order and stay before the patched elements that they preceded.
+ * Orders a list after a strategic merge. Elements in the patch follow the patch's order. The other
+ * elements keep their order and stay before the patched elements that they preceded.
  *
  * @param key extracts the key that identifies an element
  */
 record MergedListSorter(Function<JsonNode, JsonNode> key) {
 
     /**
+     * Returns the merged elements in their final order.
+     *
      * @param named the keys in the order that the patch requests
      * @param before the keys in their order before the patch
      */

@@ -39,7 +39,10 @@ public final class StrategicMergePatch {
         return merge(document.deepCopy(), patch, schema);
     }
 
-    /** Merges into {@code document} and returns it or its replacement. */
+    /**
+     * Merges the patch into {@code document} and returns it, or returns a new object if the patch
+     * replaces or deletes it.
+     */
     static ObjectNode merge(ObjectNode document, ObjectNode patch, @Nullable Schema schema) {
         switch (patch.path(DIRECTIVE).asString("")) {
             case "replace" -> {
@@ -123,7 +126,10 @@ public final class StrategicMergePatch {
                 patch.path(ORDER + name), patch.path(DELETE_PRIMITIVES + name));
     }
 
-    /** Applies the list directives whose list is absent from the patch. */
+    /**
+     * Applies directives such as {@code $setElementOrder} to lists that the patch does not itself
+     * contain.
+     */
     private static void orphanedListDirectives(
             ObjectNode document, ObjectNode patch, @Nullable Schema parent) {
         for (String key : patch.propertyNames()) {
@@ -137,7 +143,10 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** Returns the patch's plain content, for use when there is nothing to merge with. */
+    /**
+     * Returns the patch without directives and nulls, for use when there is nothing to merge it
+     * into.
+     */
     static ObjectNode withoutDirectives(ObjectNode patch) {
         ObjectNode clean = Json.object();
         for (Map.Entry<String, JsonNode> entry : patch.properties()) {

@@ -1,4 +1,4 @@
-/** JSON Patch, JSON Merge Patch and strategic merge patch. They never modify their inputs. */
+/** JSON Patch, JSON Merge Patch and strategic merge patch. Patching never modifies its inputs. */
 @NullMarked
 package dev.kaptan.api.model.patch;
 

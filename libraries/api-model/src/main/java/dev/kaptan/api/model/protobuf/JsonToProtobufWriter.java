@@ -20,9 +20,7 @@ final class JsonToProtobufWriter {
     private final byte[] source;
     private final ProtobufWireBuffer out;
 
-    /**
-     * @param json a parser that reads {@code source}
-     */
+    /** Creates a writer. The parser must be reading {@code source}. */
     JsonToProtobufWriter(JsonParser json, byte[] source, ProtobufWireBuffer out) {
         this.json = json;
         this.source = source;
@@ -120,7 +118,10 @@ final class JsonToProtobufWriter {
         }
     }
 
-    /** Writes a union that is either a schema or, depending on the message, a boolean or a list. */
+    /**
+     * Writes a CRD schema field that holds a schema or an alternative: a boolean for {@code
+     * additionalProperties}, a list for {@code items}.
+     */
     private void writeSchemaUnion(MessageType message) {
         if (json.currentToken() == JsonToken.START_OBJECT) {
             FieldLocation allows = message.location(SchemaUnionMessages.ALLOWS);

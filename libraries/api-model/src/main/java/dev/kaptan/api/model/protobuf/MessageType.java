@@ -38,6 +38,8 @@ record MessageType(
     }
 
     /**
+     * One field of a protobuf message.
+     *
      * @param name the JSON name; empty if the message's fields are inlined into the enclosing
      *     object
      * @param message the name of the field's message type; empty for scalars
@@ -64,10 +66,7 @@ record MessageType(
             return name.isEmpty();
         }
 
-        /**
-         * Returns whether the field holds embedded JSON, such as a schema default, where {@code
-         * false} is a real value.
-         */
+        /** Returns whether the field holds arbitrary JSON, such as a default in a CRD schema. */
         boolean embedsJson() {
             return message.endsWith(".JSON");
         }

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The protobuf message types of the compiled index, each loaded on first use. */
+/** The protobuf message types of the built-in kinds, each loaded from the jar on first use. */
 final class MessageTypeRegistry {
 
     private static final ConcurrentHashMap<String, MessageType> BY_NAME = new ConcurrentHashMap<>();

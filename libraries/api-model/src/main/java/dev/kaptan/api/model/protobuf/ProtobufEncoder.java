@@ -43,7 +43,9 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
 
         private final ProtobufWireBuffer out = new ProtobufWireBuffer();
 
-        /** Encodes the next item for {@link ProtobufEncoder#encodeListHeader}. */
+        /**
+         * Encodes one JSON item. The bytes belong after {@link ProtobufEncoder#encodeListHeader}.
+         */
         public byte[] next(byte[] json) {
             out.clear();
             out.open(FIELD);
@@ -57,7 +59,7 @@ public record ProtobufEncoder(String apiVersion, String kind, String definition)
      * Encodes the part of a list that precedes its items.
      *
      * @param metadata the ListMeta as JSON
-     * @param items the items as encoded by {@link ListItemEncoder}
+     * @param items the items from {@link ListItemEncoder}; only their lengths are used
      */
     public byte[] encodeListHeader(String listKind, byte[] metadata, List<byte[]> items) {
         var meta = new ProtobufWireBuffer();

@@ -105,10 +105,7 @@ final class ProtobufToJsonReader {
         };
     }
 
-    /**
-     * Returns the node that parsing Go's JSON output would give: whole numbers have no decimal
-     * point.
-     */
+    /** Converts a double to JSON as Go does: whole numbers have no decimal point. */
     private static JsonNode doubleNode(double value) {
         return value == Math.rint(value) && Math.abs(value) < MAX_EXACT_INTEGER
                 ? Json.number((long) value)

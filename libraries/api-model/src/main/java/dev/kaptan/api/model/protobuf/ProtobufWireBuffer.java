@@ -7,8 +7,8 @@ import com.google.protobuf.WireFormat;
 import java.util.Arrays;
 
 /**
- * A buffer that writes the protobuf wire format front to back. A message's length is known only at
- * its end, so one byte is reserved for it and the message is shifted if it needs more.
+ * A buffer that writes the protobuf wire format in one pass. It reserves one byte for each
+ * message's length prefix, and shifts the message afterwards if the prefix needs more.
  */
 final class ProtobufWireBuffer {
 

@@ -19,7 +19,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * Encodes and decodes protobuf messages that appear in JSON as a single scalar or as embedded JSON.
+ * Encodes and decodes protobuf messages whose JSON form is a scalar or raw JSON, such as {@code
+ * Time} and {@code IntOrString}.
  */
 final class ScalarMessageCodec {
 
@@ -113,7 +114,7 @@ final class ScalarMessageCodec {
     }
 
     /**
-     * The two numbers or the bytes in a scalar message.
+     * The decoded fields of a message such as {@code Time} or {@code IntOrString}.
      *
      * @param first field 1 if it is numeric: the seconds, or the type of an IntOrString
      * @param second field 2 if it is numeric: the nanoseconds, or the integer of an IntOrString

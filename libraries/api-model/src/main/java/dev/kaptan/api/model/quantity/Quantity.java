@@ -12,17 +12,17 @@ public final class Quantity implements Comparable<Quantity> {
 
     public static final Quantity ZERO = new Quantity(BigDecimal.ZERO, Notation.DECIMAL_SI);
 
-    /** The format of a quantity. A sum inherits it from its first term. */
+    /** The format of a quantity. A sum has the format of its first operand. */
     public enum Notation {
-        /** {@code 250m}, {@code 4k}. */
+        /** A decimal suffix, as in {@code 250m} or {@code 4k}. */
         DECIMAL_SI,
-        /** {@code 64Mi}. */
+        /** A binary suffix, as in {@code 64Mi}. */
         BINARY_SI,
-        /** {@code 1e3}. */
+        /** A decimal exponent, as in {@code 1e3}. */
         DECIMAL_EXPONENT
     }
 
-    /** The suffixes for powers of 1000, starting at -3 (nano). */
+    /** The decimal SI suffixes, from nano to exa. */
     static final String[] DECIMAL = {"n", "u", "m", "", "k", "M", "G", "T", "P", "E"};
 
     static final String[] BINARY = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
@@ -32,7 +32,10 @@ public final class Quantity implements Comparable<Quantity> {
     private final BigDecimal amount;
     private final Notation notation;
 
-    /** The original text if upstream would preserve it, otherwise empty. */
+    /**
+     * The parsed text if {@link #toString} must return it unchanged, as upstream does; otherwise
+     * empty.
+     */
     private final String originalText;
 
     private Quantity(BigDecimal amount, Notation notation) {
@@ -126,8 +129,9 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * Returns the canonical form: no fraction and the largest possible suffix. Like upstream,
-     * returns the original text if it differs only in notation ({@code +5}, {@code 1E3}).
+     * Returns the canonical form: no fraction and the largest possible suffix. As upstream, some
+     * parsed texts that are almost canonical, such as {@code +5} and {@code 1E3}, are returned
+     * unchanged.
      */
     @Override
     public String toString() {
@@ -166,7 +170,9 @@ public final class Quantity implements Comparable<Quantity> {
         return power == 0 ? digits : digits + "e" + 3 * power;
     }
 
-    /** Returns the largest exponent of 1000 by which the amount divides without a fraction. */
+    /**
+     * Returns the power of 1000 of the largest suffix that needs no fraction, such as 1 for 4000.
+     */
     private int power() {
         if (amount.signum() == 0) {
             return 0;

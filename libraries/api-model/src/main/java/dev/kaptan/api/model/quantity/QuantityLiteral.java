@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parsed parts of a quantity string. Extremely large or small amounts are never expanded to
- * their digits, because a few characters could need gigabytes.
+ * The parsed parts of a quantity string. Extreme exponents are never expanded into digits, which
+ * could take gigabytes.
  *
  * @param whole the digits before the decimal point, without leading zeros
  * @param fraction the digits after the decimal point
@@ -27,7 +27,7 @@ record QuantityLiteral(
             Pattern.compile(
                     "([+-]?+)0*+([0-9]*+)(?:\\.([0-9]*+))?+([eEinumkKMGTP]*+[-+]?+[0-9]*+)");
 
-    /** At most this many digits are kept. Larger amounts are capped. */
+    /** The maximum number of digits kept in a quantity. Larger amounts are capped. */
     private static final int MAX_DIGITS = 100;
 
     private static final int MAX_EXPONENT = 100_000_000;
@@ -79,7 +79,9 @@ record QuantityLiteral(
         throw new IllegalArgumentException("unable to parse quantity's suffix");
     }
 
-    /** Returns the unsigned number, rounded up if digits are dropped. */
+    /**
+     * Returns the number without sign or suffix, rounded up to at most {@link #MAX_DIGITS} digits.
+     */
     private BigDecimal number() {
         String digits = whole + fraction;
         if (digits.length() <= MAX_DIGITS) {

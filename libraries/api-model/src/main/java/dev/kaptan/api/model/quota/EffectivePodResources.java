@@ -6,16 +6,15 @@ import dev.kaptan.helpers.resource.PodResourceSum;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Computes a Pod's effective requests or limits: the sum over its containers or, if larger, an init
- * container plus the sidecars started before it (KEP-753). Pod-level resources override that result
- * (KEP-2837).
+ * Computes a Pod's effective requests or limits: the sum over its containers, or the peak during
+ * initialization if that is larger (KEP-753). Pod-level resources override the result (KEP-2837).
  */
 public final class EffectivePodResources {
 
     private EffectivePodResources() {}
 
     /**
-     * Returns the amounts without the Pod's overhead.
+     * Returns a Pod's effective requests or limits, without its overhead.
      *
      * @param list {@code requests} or {@code limits}
      */
@@ -34,8 +33,8 @@ public final class EffectivePodResources {
     }
 
     /**
-     * Returns the amounts including the Pod's overhead, which is added to a limit only if that
-     * limit is set.
+     * Returns a Pod's effective requests or limits plus its overhead. Overhead is not added to
+     * unset limits.
      *
      * @param list {@code requests} or {@code limits}
      */
@@ -48,6 +47,8 @@ public final class EffectivePodResources {
     }
 
     /**
+     * Returns a container's requests or limits.
+     *
      * @param list {@code requests} or {@code limits}
      */
     public static ResourceAmounts ofContainer(ObjectNode container, String list) {

@@ -8,13 +8,13 @@ import java.util.Set;
 /**
  * Counts the objects of a resource that has no dedicated quota evaluator.
  *
- * @param names the quota resource names for the count
+ * @param names the quota resource names to count under, such as {@code count/secrets}
  */
 record ObjectCountEvaluator(Set<String> names) implements QuotaEvaluator {
 
     private static final String PREFIX = "count/";
 
-    /** Resources that quotas could limit by their plain name before {@code count/} existed. */
+    /** Resources that a quota can also limit without the {@code count/} prefix. */
     private static final Set<String> LEGACY_RESOURCES =
             Set.of("configmaps", "replicationcontrollers", "resourcequotas", "secrets");
 

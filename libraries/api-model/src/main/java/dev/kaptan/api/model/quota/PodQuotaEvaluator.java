@@ -20,13 +20,10 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
     private static final String LIMITS = "limits.";
     private static final String HUGE_PAGES = "hugepages-";
 
-    /** Node resources whose requests and limits can both be restricted by a quota. */
+    /** The compute resources for which a quota can restrict both requests and limits. */
     private static final Set<String> COMPUTE = Set.of("cpu", "ephemeral-storage", "memory");
 
-    /**
-     * Resources that every container must specify if a quota limits them. Upstream does not extend
-     * this list.
-     */
+    /** Resources that every container must specify if a quota limits them. */
     private static final Set<String> REQUIRED_IF_LIMITED =
             Set.of(
                     "cpu",

@@ -16,8 +16,8 @@ final class PodQuotaScopes {
     private PodQuotaScopes() {}
 
     /**
-     * Returns whether a Pod has terminated or is past its grace period. A Pod that is stuck on a
-     * lost node must not stop its owner from creating a replacement.
+     * Returns whether a Pod has terminated or is past its deletion grace period. Such a Pod frees
+     * its quota, so that a Pod stuck on a lost node can be replaced.
      */
     static boolean isTerminatedOrOverdue(ObjectNode pod, Instant now) {
         String phase = Json.text(pod, "status", "phase");

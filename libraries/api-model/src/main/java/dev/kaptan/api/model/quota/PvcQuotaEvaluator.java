@@ -55,8 +55,7 @@ record PvcQuotaEvaluator() implements QuotaEvaluator {
     }
 
     /**
-     * Returns the storage in whole bytes. A claim whose request was lowered still counts its
-     * allocated size.
+     * Returns the larger of a claim's requested and allocated storage, or null if it requests none.
      */
     private static @Nullable Quantity storage(ObjectNode claim) {
         String requested = Json.text(claim, "spec", "resources", "requests", "storage");

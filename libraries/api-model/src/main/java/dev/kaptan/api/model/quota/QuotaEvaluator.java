@@ -16,9 +16,7 @@ public sealed interface QuotaEvaluator
                 ResourceClaimQuotaEvaluator,
                 ObjectCountEvaluator {
 
-    /**
-     * @param group empty for the core group
-     */
+    /** Returns the evaluator for a resource. The core group is the empty string. */
     static QuotaEvaluator of(String group, String plural) {
         return switch (group.isEmpty() ? plural : plural + "." + group) {
             case "pods" -> new PodQuotaEvaluator();
@@ -43,8 +41,8 @@ public sealed interface QuotaEvaluator
     }
 
     /**
-     * Returns upstream's message for quota-limited resources that the object does not specify, or
-     * an empty string.
+     * Returns an error message if the object does not specify a resource that the quota limits, or
+     * else an empty string.
      */
     default String missingResourcesError(Set<String> limited, ObjectNode object) {
         return "";

@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The limits, usage and scopes of a ResourceQuota.
  *
- * @param hard the limits of its namespace
- * @param used the usage, as far as it is known
+ * @param hard the hard limits
+ * @param used the usage; resources that have not been calculated are absent
  */
 public record QuotaState(
         String name, ResourceAmounts hard, ResourceAmounts used, List<QuotaScope> scopes) {
@@ -19,7 +19,7 @@ public record QuotaState(
         scopes = List.copyOf(scopes);
     }
 
-    /** Reads the enforced quota from the status, whose limits correspond to the recorded usage. */
+    /** Reads the enforced limits and the usage from a ResourceQuota's status. */
     public static QuotaState fromStatus(ObjectNode quota) {
         return new QuotaState(
                 Json.text(quota, "metadata", "name"),

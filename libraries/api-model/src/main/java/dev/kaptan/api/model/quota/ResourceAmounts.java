@@ -32,7 +32,7 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
     }
 
     /**
-     * Parses an object such as {@code {"cpu": "100m"}}. A missing node gives an empty result.
+     * Parses an object such as {@code {"cpu": "100m"}}. An absent object gives an empty result.
      *
      * @throws IllegalArgumentException if a value is not a quantity
      */
@@ -120,7 +120,10 @@ public record ResourceAmounts(SortedMap<String, Quantity> values) {
         return new ResourceAmounts(kept);
     }
 
-    /** Returns the resources that exceed their bounds. A resource without a bound is unlimited. */
+    /**
+     * Returns the resources whose amount exceeds the one in {@code bounds}, ignoring those that it
+     * lacks.
+     */
     public Set<String> exceeding(ResourceAmounts bounds) {
         var names = new TreeSet<String>();
         values.forEach((name, amount) -> {

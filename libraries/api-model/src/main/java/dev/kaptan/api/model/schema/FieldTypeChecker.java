@@ -16,6 +16,8 @@ public final class FieldTypeChecker {
     private FieldTypeChecker() {}
 
     /**
+     * Checks the types of all values in an object.
+     *
      * @throws TypeMismatchException for the first value of the wrong type
      */
     public static void check(ObjectNode tree, Schema schema) {

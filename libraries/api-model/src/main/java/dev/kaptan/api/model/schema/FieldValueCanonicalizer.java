@@ -18,10 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rewrites quantities and timestamps in upstream's canonical form: {@code 0.5} becomes {@code
- * 500m}, and {@code 2026-01-01T02:00:00+02:00} becomes {@code 2026-01-01T00:00:00Z}. A null in a
- * map or list becomes the zero value, so {@code tier:} is a label with the value {@code ""}. Empty
- * fields that upstream omits are dropped.
+ * Rewrites field values to upstream's canonical form: the quantity {@code 0.5} becomes {@code
+ * 500m}, and timestamps are converted to UTC. A null in a map or list becomes the zero value, such
+ * as {@code ""} for a label. Empty fields that upstream omits are dropped.
  */
 public final class FieldValueCanonicalizer {
 
@@ -30,17 +29,14 @@ public final class FieldValueCanonicalizer {
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
 
-    /**
-     * The fields that upstream writes for every condition, even if empty. Clients compare them
-     * without a null check.
-     */
+    /** The condition fields that upstream writes even if empty. Clients rely on their presence. */
     private static final List<String> CONDITION_FIELDS = List.of("type", "status");
 
     private FieldValueCanonicalizer() {}
 
     /**
-     * Rewrites {@code tree} in place. It must have passed {@link FieldTypeChecker} and have no null
-     * fields.
+     * Canonicalizes {@code tree} in place. The tree must have passed {@link FieldTypeChecker} and
+     * have no null fields.
      */
     public static void apply(ObjectNode tree, Schema schema) {
         Iterator<Map.Entry<String, JsonNode>> entries = tree.properties().iterator();
@@ -71,7 +67,7 @@ public final class FieldValueCanonicalizer {
         return schema != null && GoTypeNames.simpleName(schema.definition()).equals("Quantity");
     }
 
-    /** Quantities in resource lists are rounded to milli-units. */
+    /** Returns the canonical form of a ResourceList value, rounded up to milli-units. */
     private static JsonNode resourceAmount(JsonNode value) {
         String text = value.isNull() ? "0" : quantityText(value);
         return text(value, Quantity.parse(text).roundedToMilli().toString());

@@ -10,6 +10,8 @@ final class GoBase64 {
     private GoBase64() {}
 
     /**
+     * Validates base64 text.
+     *
      * @throws TypeMismatchException with the offset of the first invalid character
      */
     static void check(String text) {
@@ -80,8 +82,8 @@ final class GoBase64 {
     }
 
     /**
-     * Returns the text that re-encoding the bytes would give: no line breaks and no stray bits in
-     * the last digit.
+     * Returns the canonical base64 for the same bytes: no line breaks, and zeros in the unused
+     * bits.
      */
     static String canonical(String text) {
         String line =

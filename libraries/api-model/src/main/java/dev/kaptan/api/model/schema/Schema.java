@@ -34,8 +34,8 @@ public final class Schema {
     }
 
     /**
-     * The extension that lists the {@link #omitsEmpty} fields in the compiled index. It is never
-     * published.
+     * The internal OpenAPI extension that lists a type's {@code omitempty} fields. It is never
+     * served to clients.
      */
     public static final String OMITTED_WHEN_EMPTY = "x-kaptan-omitempty";
 
@@ -147,10 +147,7 @@ public final class Schema {
         return attributes.patchStrategies();
     }
 
-    /**
-     * Returns the field that identifies elements in a strategic merge patch, or an empty string for
-     * primitives.
-     */
+    /** Returns the merge key for strategic merge patches, or an empty string if there is none. */
     public String patchMergeKey() {
         return attributes.patchMergeKey();
     }

@@ -13,8 +13,8 @@ public final class SchemaDefaulting {
     private SchemaDefaulting() {}
 
     /**
-     * Applies all defaults to {@code tree} in place. A missing or null field gets its default,
-     * which is then defaulted recursively.
+     * Sets missing and null fields in {@code tree} to their defaults, including fields nested in
+     * those defaults.
      */
     public static void apply(ObjectNode tree, Schema schema) {
         applyToObject(tree, schema);

@@ -20,6 +20,8 @@ public final class SchemaReader {
     private final Function<String, Schema> definitions;
 
     /**
+     * Creates a reader.
+     *
      * @param definitions resolves a definition by the last path segment of its {@code $ref}
      */
     public SchemaReader(Function<String, Schema> definitions) {

@@ -20,7 +20,7 @@ public record FieldSelector(List<Requirement> requirements) {
 
     /** A requirement {@code field=value}, or {@code field!=value} if {@code negated}. */
     public record Requirement(String field, boolean negated, String value) {
-        /** Returns the syntax that {@link FieldSelector#parse} accepts. */
+        /** Formats the requirement in the syntax that {@link FieldSelector#parse} accepts. */
         @Override
         public String toString() {
             return field + (negated ? "!=" : "=") + value.replaceAll("[\\\\,=]", "\\\\$0");

@@ -45,13 +45,13 @@ public record LabelSelector(List<Requirement> requirements) {
             values = List.copyOf(values);
         }
 
-        /** Returns whether the labels satisfy the requirement. A missing node means no labels. */
+        /** Returns whether the labels satisfy the requirement. Absent labels count as empty. */
         boolean matches(JsonNode labels) {
             JsonNode label = labels.path(key);
             return operator.semantics.matches(label.isString() ? label.asString() : null, values);
         }
 
-        /** Returns the syntax that {@link LabelSelector#parse} accepts. */
+        /** Formats the requirement in the syntax that {@link LabelSelector#parse} accepts. */
         @Override
         public String toString() {
             String list = String.join(",", values.stream().sorted().toList());
@@ -141,9 +141,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return requirements.isEmpty();
     }
 
-    /**
-     * @param labels an object of strings, or a missing node
-     */
+    /** Returns whether the labels satisfy all requirements. Absent labels count as empty. */
     public boolean matches(JsonNode labels) {
         for (Requirement requirement : requirements) {
             if (!requirement.matches(labels)) {

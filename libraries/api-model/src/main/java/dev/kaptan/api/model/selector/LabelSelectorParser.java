@@ -15,7 +15,7 @@ final class LabelSelectorParser {
     private static final String SPECIAL = "=!(),><";
     private static final String END = "";
 
-    /** The prefix for errors inside a requirement, but not for those between requirements. */
+    /** Upstream's message prefix for a syntax error within a single requirement. */
     private static final String REQUIREMENT = "unable to parse requirement: ";
 
     private final List<String> tokens = new ArrayList<>();
@@ -144,7 +144,7 @@ final class LabelSelectorParser {
         return value;
     }
 
-    /** Returns the integer as written, including leading zeros. */
+    /** Reads the integer operand of {@code >} or {@code <}, and returns it as written. */
     private String integer() {
         String value = value();
         try {

@@ -55,7 +55,7 @@ public final class ApiException extends RuntimeException {
         return Details.of(group, resource, name, List.of());
     }
 
-    /** Returns {@code deployments.apps}, or {@code pods} for the core group. */
+    /** Returns a group-qualified resource, such as {@code deployments.apps} or {@code pods}. */
     private static String qualified(String group, String resource) {
         return group.isEmpty() ? resource : resource + "." + group;
     }
@@ -344,8 +344,8 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * Creates the 500 error for a storage rejection, with the store's own message and no reason, as
-     * upstream does.
+     * Creates the 500 error for a write that the store rejects. As upstream, its {@code reason} is
+     * empty.
      */
     public static ApiException storageError(String message) {
         return failure(500, "", message, null);
@@ -356,7 +356,7 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * Creates the 501 error for an unsupported feature. The message names it and suggests an
+     * Creates the 501 error for an unsupported feature. The message should name the feature and an
      * alternative.
      */
     public static ApiException notImplemented(String message) {

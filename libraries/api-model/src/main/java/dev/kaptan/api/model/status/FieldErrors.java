@@ -145,7 +145,7 @@ public final class FieldErrors {
         return causes.size();
     }
 
-    /** Removes and returns the errors after the first {@code size}. */
+    /** Keeps the first {@code size} errors, and removes and returns the rest. */
     public List<Cause> truncate(int size) {
         List<Cause> tail = causes.subList(size, causes.size());
         List<Cause> cut = List.copyOf(tail);

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.status;
 
-/** Builds the messages for authorization failures, which echo untrusted client input. */
+/** Builds the messages for authorization failures, escaping the client input that they contain. */
 final class ForbiddenMessages {
 
     private ForbiddenMessages() {}

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Computes a cell of a CRD's {@code additionalPrinterColumns}: the first value that the path
- * matches, or null if it does not have the column's type.
+ * Computes a cell of a CRD's {@code additionalPrinterColumns}. The cell is the first value that the
+ * column's JSONPath matches, or null if that value has the wrong type.
  */
 final class AdditionalPrinterColumnCell {
 

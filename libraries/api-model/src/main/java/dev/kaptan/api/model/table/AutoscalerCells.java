@@ -29,7 +29,7 @@ final class AutoscalerCells {
 
     private AutoscalerCells() {}
 
-    /** Converts to the storage version, the only one that has fields for the metrics. */
+    /** Converts the autoscaler to {@code autoscaling/v2}, which has fields for all metrics. */
     private static ObjectNode stored(ObjectNode autoscaler) {
         Kind kind =
                 BuiltInKinds.kinds()

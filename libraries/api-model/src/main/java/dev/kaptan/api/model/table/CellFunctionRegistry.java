@@ -51,7 +51,9 @@ final class CellFunctionRegistry {
     private CellFunctionRegistry() {}
 
     /**
-     * @throws IllegalArgumentException if a declaration names an unknown function
+     * Returns the cell function with this name.
+     *
+     * @throws IllegalArgumentException if there is none
      */
     static CellFunction named(String name) {
         CellFunction cell = ALL.get(name);

@@ -14,7 +14,7 @@ import java.util.Map;
 /** Computes the Table cells of Jobs and CronJobs. */
 final class JobCells {
 
-    /** The conditions that determine a Job's displayed status, in order of precedence. */
+    /** The terminal Job conditions, which take precedence in the STATUS column. */
     private static final List<String> FINISHED = List.of("Complete", "Failed");
 
     private static final List<String> UNFINISHED =

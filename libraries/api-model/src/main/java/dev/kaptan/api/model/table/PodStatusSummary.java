@@ -145,7 +145,7 @@ final class PodStatusSummary {
     }
 
     /**
-     * Recounts restarts from sidecars only, because other init containers count only during
+     * Resets the restart count to that of the sidecars. Other init containers count only during
      * initialization.
      */
     private void resetInitContainerRestarts() {

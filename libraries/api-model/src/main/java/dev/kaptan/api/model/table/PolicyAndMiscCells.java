@@ -58,8 +58,8 @@ final class PolicyAndMiscCells {
     }
 
     /**
-     * Formats usage as {@code cpu: 1/2, pods: 3/10}. Resources that start with {@code limits.} go
-     * in a separate column.
+     * Formats a quota's usage as {@code cpu: 1/2, pods: 3/10}, for either its {@code limits.*}
+     * resources or all the others.
      */
     private static String usage(ObjectNode quota, boolean limits) {
         JsonNode used = Json.at(quota, "status", "used");

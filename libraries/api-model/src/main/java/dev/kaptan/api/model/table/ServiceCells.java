@@ -117,7 +117,7 @@ final class ServiceCells {
         return shortened(addresses, UNSET);
     }
 
-    /** Lists the first three values and the number of remaining ones. */
+    /** Joins the first three values and appends the number of omitted ones. */
     private static String shortened(List<String> all, String none) {
         if (all.size() <= MAX_SHOWN) {
             return CellFunction.orElse(String.join(",", all), none);

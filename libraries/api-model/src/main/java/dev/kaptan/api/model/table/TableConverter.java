@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TableConverter {
 
-    /** The columns of kinds that declare none. */
+    /** The Table columns for kinds that declare no columns of their own. */
     private static final List<PrinterColumn> DEFAULT_COLUMNS =
             List.of(
                     new PrinterColumn(

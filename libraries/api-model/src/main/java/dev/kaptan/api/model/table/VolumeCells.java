@@ -15,7 +15,7 @@ final class VolumeCells {
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
     private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
-    /** Access modes in the order and form in which upstream prints them. */
+    /** Each access mode with its abbreviation, in the order in which upstream prints them. */
     private static final List<List<String>> MODES =
             List.of(
                     List.of("ReadWriteOnce", "RWO"),

@@ -19,7 +19,7 @@ import java.util.Map;
  *     address of {@code listen}
  * @param dataDir directory for Pod volumes and files; must be visible to the container engine at
  *     the same path
- * @param dockerHost {@code unix:///path} or {@code tcp://host:port}
+ * @param dockerHost Docker endpoint: {@code unix:///path} or {@code tcp://host:port}
  * @param containerRuntimeEndpoint {@code unix:///path} of a CRI runtime with a CNI network, such as
  *     containerd or CRI-O; overrides {@code dockerHost}
  * @param engineDir directory of the embedded container engine; overrides {@code dockerHost} and
@@ -32,10 +32,10 @@ import java.util.Map;
  * @param clusterCidr Pod CIDR of the cluster, used as the bridge's subnet
  * @param nodeLabels labels in addition to the well-known ones
  * @param maxPods maximum number of Pods on the node
- * @param nodesOnEngine number of nodes that share the engine; this node's Pods may request its
- *     share
- * @param containerLogMaxSize size at which a container log is rotated; the kubelet's
- *     containerLogMaxSize in the engine's notation
+ * @param nodesOnEngine number of nodes that share the engine; the host's resources are divided
+ *     evenly among them
+ * @param containerLogMaxSize size at which a container log is rotated, in Docker's notation, such
+ *     as {@code 10m}
  * @param containerLogMaxFiles number of log files kept per container
  * @param clusterDns addresses of the cluster DNS servers; Pods use the node's servers if absent
  * @param clusterDomain DNS domain of Services
@@ -82,12 +82,12 @@ public record AgentProperties(
     private static final String DNS_NAME = "[a-z0-9]([-a-z0-9.]*[a-z0-9])?";
 
     /**
-     * The PEM files of the kubelet API. Without them, any user on the host could run commands in
-     * every container.
+     * The TLS files of the kubelet API. They are required: without client authentication, any user
+     * on the host could run commands in every container.
      *
      * @param certificate the serving certificate
      * @param key the private key of that certificate
-     * @param clientCa the CA of client certificates
+     * @param clientCa the CA that signs client certificates
      */
     public record Tls(Path certificate, Path key, Path clientCa) {
         @SuppressWarnings("ConstantValue") // the binder passes null for absent properties

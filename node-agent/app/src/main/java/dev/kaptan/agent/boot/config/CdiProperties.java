@@ -15,7 +15,7 @@ import java.util.List;
 @ConfigurationProperties("kaptan.agent.devices")
 public record CdiProperties(@Nullable List<Path> cdiSpecDirs) {
 
-    /** Returns the configured directories, or the defaults of engines with native CDI support. */
+    /** Returns the configured CDI spec directories, or the standard ones if none are configured. */
     public List<Path> specifications() {
         return cdiSpecDirs == null
                 ? List.of(Path.of("/etc/cdi"), Path.of("/var/run/cdi"))

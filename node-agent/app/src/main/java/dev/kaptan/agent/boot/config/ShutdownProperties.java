@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Graceful node shutdown settings. By default Pods keep running when the agent stops, and the next
- * agent adopts them.
+ * Graceful node shutdown settings. By default, Pods keep running when the agent stops, and the
+ * agent adopts them when it restarts.
  *
- * @param gracePeriod total time for Pods to terminate before the host shuts down; zero to leave
- *     them to the container engine. The kubelet's {@code shutdownGracePeriod}
- * @param gracePeriodCriticalPods the part of it reserved for critical Pods, which terminate last
- * @param gracePeriodByPodPriority alternative to both: grace periods by minimum Pod priority
+ * @param gracePeriod total time for Pods to terminate before the host shuts down (the kubelet's
+ *     {@code shutdownGracePeriod}); zero leaves stopping them to the container engine
+ * @param gracePeriodCriticalPods the part of {@code gracePeriod} reserved for critical Pods, which
+ *     terminate last
+ * @param gracePeriodByPodPriority grace periods by minimum Pod priority, as an alternative to the
+ *     two settings above
  * @param onEveryStop whether Pods also terminate when the agent process exits while the host stays
  *     up
  */

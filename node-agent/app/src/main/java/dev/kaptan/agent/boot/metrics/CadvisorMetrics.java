@@ -30,7 +30,7 @@ public final class CadvisorMetrics {
     /**
      * The usage of a running container.
      *
-     * @param details null if the kernel's files are not accessible
+     * @param details additional statistics from the kernel, or null if the agent cannot read them
      */
     public record ContainerSample(
             Container container, ContainerUsage usage, @Nullable ExtendedContainerStats details) {}

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Exposes the remaining lifetime and the renewal failures of the node's certificates under
- * upstream's metric names. The agent's launcher renews the certificates and restarts the agent.
+ * upstream's metric names. The certificates are renewed by the code that launches the agent.
  */
 public final class CertificateMetrics implements MeterBinder {
 
@@ -51,8 +51,8 @@ public final class CertificateMetrics implements MeterBinder {
     }
 
     /**
-     * Uses gauges: upstream's counters lack the {@code _total} suffix that the Prometheus library
-     * adds.
+     * Registers the metrics. The error counts are gauges, because Micrometer would append {@code
+     * _total} to a counter and upstream's names lack that suffix.
      */
     @Override
     public void bindTo(MeterRegistry registry) {

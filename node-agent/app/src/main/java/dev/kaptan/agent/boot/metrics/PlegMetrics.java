@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Records relists under the names of the kubelet's Pod lifecycle event generator: {@code
- * kubelet_pleg_relist_*}. An idle node relists once a minute; upstream relists every second.
+ * Records container relists as the kubelet's {@code kubelet_pleg_relist_*} metrics. An idle node
+ * relists once a minute, whereas upstream relists every second.
  */
 public final class PlegMetrics implements Consumer<Duration> {
 

@@ -46,7 +46,7 @@ public record PodWorkerMetrics(PodTracer trace, Timer syncTimer) implements PodT
                         .register(registry));
     }
 
-    /** The kubelet's {@code kubelet_pod_start_duration_seconds}. */
+    /** Registers the timer for the kubelet's {@code kubelet_pod_start_duration_seconds}. */
     public static Timer startTimer(MeterRegistry registry) {
         return Timer.builder("kubelet.pod.start.duration")
                 .description("Time from first seeing a Pod until it is running")

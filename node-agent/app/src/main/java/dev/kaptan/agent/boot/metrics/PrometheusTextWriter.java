@@ -15,8 +15,10 @@ final class PrometheusTextWriter {
     }
 
     /**
-     * @param labels in braces, or empty
-     * @param at null for the time of the scrape
+     * Writes one sample.
+     *
+     * @param labels the formatted labels, or an empty string
+     * @param at the sample's timestamp, or null to use the time of the scrape
      */
     void sample(String name, String labels, double value, @Nullable Instant at) {
         text.append(name).append(labels).append(' ').append(value);
@@ -40,7 +42,9 @@ final class PrometheusTextWriter {
         return labels.append('}').toString();
     }
 
-    /** Escapes a label value; containers can give their network interfaces arbitrary names. */
+    /**
+     * Escapes a label value. Values such as network interface names are controlled by containers.
+     */
     private static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

@@ -13,8 +13,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Renders {@code /metrics/resource} with upstream's names and timestamps: metrics-server ignores
- * containers without a start time.
+ * Renders {@code /metrics/resource} with upstream's metric names and timestamps. Includes container
+ * start times, which metrics-server requires.
  */
 public final class ResourceMetrics {
     private static final double NANOS = 1e9;

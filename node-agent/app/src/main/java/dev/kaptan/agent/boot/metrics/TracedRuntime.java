@@ -11,7 +11,9 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Records container runtime calls as spans in the Pod's trace. */
 public final class TracedRuntime {
 
-    /** Maps method names to the equivalent CRI calls, which name upstream's spans. */
+    /**
+     * Maps method names to upstream's span names, which are the names of the equivalent CRI calls.
+     */
     private static final Map<String, String> SPAN_NAMES =
             Map.of(
                     "runSandbox", "runtime.v1.RuntimeService/RunPodSandbox",

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Exports the kubelet's {@code kubelet_volume_stats_*} metrics. Micrometer has no gauges that
- * appear and disappear with the measured object.
+ * Exports the kubelet's {@code kubelet_volume_stats_*} metrics. Uses the Prometheus client
+ * directly, because Micrometer's gauges do not appear and disappear with their volumes.
  */
 public final class VolumeStatsCollector implements MultiCollector {
 

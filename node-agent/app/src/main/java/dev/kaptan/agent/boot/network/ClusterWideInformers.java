@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
- * Informers for objects that the agent's own user may not read. Connects on first use, because most
- * clusters never need them.
+ * Informers that use a separate kubeconfig, for objects that the node's own credentials may not
+ * read. Connects on first use, because most clusters never need them.
  */
 final class ClusterWideInformers implements AutoCloseable {
 

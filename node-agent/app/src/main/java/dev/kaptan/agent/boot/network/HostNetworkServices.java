@@ -56,7 +56,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     private final NetworkRulesGate enforcement;
     private final String dnsAddress;
 
-    /** In shutdown order. */
+    /** The components to close, in shutdown order. */
     private final List<AutoCloseable> closeables;
 
     private HostNetworkServices(
@@ -195,7 +195,9 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                 List.copyOf(closeables.toList()));
     }
 
-    /** Removes the packet rules and routes. Only logs failures, so that shutdown continues. */
+    /**
+     * Removes the nftables rules and routes. Failures are only logged, so that shutdown continues.
+     */
     private static void removeRules(
             HelperContainerHostAccess host,
             ServiceProxyProperties properties,
@@ -227,7 +229,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     }
 
     /**
-     * Returns no servers if the service proxy is not working; Pods then use the host's DNS servers.
+     * Returns the cluster DNS servers, or an empty list if the service proxy is not working. Pods
+     * then use the host's DNS servers.
      */
     public List<String> dnsServers() {
         return proxy.awaitWorking() ? List.of(dnsAddress) : List.of();
@@ -239,8 +242,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
     }
 
     /**
-     * Waits until peers' NetworkPolicies allow the starting Pod. An isolated Pod waits later, in
-     * {@link #enforcePolicies}.
+     * Waits until the NetworkPolicy rules of other Pods allow traffic from the starting Pod. A Pod
+     * that is itself isolated by a policy waits in {@link #enforcePolicies} instead.
      */
     @Override
     public void admit(Pod pod, String address) {

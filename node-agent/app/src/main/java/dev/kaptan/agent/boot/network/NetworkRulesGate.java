@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reports whether the host's packet rules are installed, and delays Pods that depend on them.
+ * Reports whether the host's nftables rules are installed, and delays Pods that depend on them.
  *
- * @param policies null if this host does not enforce NetworkPolicies
- * @param cache the NetworkPolicy informer; null in the same case
+ * @param policies the source of NetworkPolicy rules; null if this host does not enforce
+ *     NetworkPolicies
+ * @param cache the NetworkPolicy informer; null if {@code policies} is null
  * @param tools the directory of the {@link NetworkToolsFetcher}, or null
  */
 record NetworkRulesGate(
@@ -31,8 +32,8 @@ record NetworkRulesGate(
         @Nullable Path tools) {
 
     /**
-     * Returns why the rules are not installed, or null if they are. Waits briefly for the first
-     * attempt.
+     * Returns why the nftables rules are not installed, or null if they are. At startup, waits
+     * briefly for the first attempt to install them.
      */
     @Nullable String failure() {
         if (proxy.failure() == null && proxy.awaitWorking()) {
@@ -47,7 +48,7 @@ record NetworkRulesGate(
     }
 
     /**
-     * Returns whether a policy selects the Pod, or might because the policies have not synced yet.
+     * Returns whether a NetworkPolicy selects the Pod. Assumes so until the policies have synced.
      */
     boolean isolates(Pod pod) {
         if (cache == null || PodAccessors.usesHostNetwork(pod)) {
@@ -75,7 +76,9 @@ record NetworkRulesGate(
         }
     }
 
-    /** Writes the rules for an isolated Pod; returns why they are not in place, or null. */
+    /**
+     * Installs the NetworkPolicy rules for an isolated Pod. Returns the error, or null on success.
+     */
     @Nullable String enforce(Pod pod, String address) throws InterruptedException {
         if (policies == null || !isolates(pod)) {
             return null;

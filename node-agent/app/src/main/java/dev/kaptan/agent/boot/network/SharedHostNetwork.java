@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A host shared by several agents in one JVM. One of them runs the service proxy, which programs
- * the rules and serves DNS for the Pods of all.
+ * The network state shared by several agents in one JVM. One agent runs the service proxy, which
+ * programs nftables and serves DNS for the Pods of all agents.
  */
 public final class SharedHostNetwork {
 
@@ -23,7 +23,7 @@ public final class SharedHostNetwork {
         services.complete(started);
     }
 
-    /** Waits until the agent that runs the service proxy has started it. */
+    /** Returns the host's network services, waiting until the service proxy has started. */
     public HostNetworkServices services() {
         return services.join();
     }

@@ -23,8 +23,7 @@ final class ContainerResolver {
     private final Duration timeout;
 
     /**
-     * @param timeout how long a request waits after startup for the first data from the API and the
-     *     runtime; until then a missing object may still exist
+     * @param timeout how long a request waits for the Pod and runtime caches to sync after startup
      */
     ContainerResolver(NodePodSource pods, RuntimePodCache view, Duration timeout) {
         this.pods = pods;
@@ -56,8 +55,10 @@ final class ContainerResolver {
     }
 
     /**
-     * @param previous selects the instance that the status shows as the last state; during backoff,
-     *     that is the one that just exited
+     * Returns the container instance whose logs are requested.
+     *
+     * @param previous whether to select the instance in the status's {@code lastState}; during
+     *     backoff, that is the one that just exited
      */
     ResolvedContainer forLogs(String namespace, String name, String container, boolean previous) {
         var pod = pod(namespace, name);

@@ -62,7 +62,7 @@ record ExecRequest(
                 .toList();
     }
 
-    /** Reads a flag under either of its names: the kubelet API's or the API server's. */
+    /** Reads a boolean query parameter that the kubelet API and the API server name differently. */
     private static boolean flag(MultiValueMap<String, String> query, String name, String own) {
         return isSet(query.getFirst(name)) || isSet(query.getFirst(own));
     }

@@ -69,7 +69,9 @@ public class KubeletApiConfiguration {
         };
     }
 
-    /** An agent that listens on loopback also listens on the node's address on the Pod bridge. */
+    /**
+     * Adds a listener on the Pod bridge address if the agent otherwise listens only on loopback.
+     */
     @Bean
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> bridgeListener(
             AgentProperties properties) {
@@ -151,7 +153,10 @@ public class KubeletApiConfiguration {
                 clock);
     }
 
-    /** Uses platform threads, so that a hanging server or driver cannot pin a carrier thread. */
+    /**
+     * Creates the volume stats cache. It uses platform threads, because a hanging NFS server or CSI
+     * driver could pin a virtual thread's carrier.
+     */
     @Bean
     VolumeStatsCache claimStats(NodePodSource pods, VolumeManager volumes, InstantSource clock) {
         var threads = Thread.ofPlatform().daemon().name("volume-stats-", 0).factory();

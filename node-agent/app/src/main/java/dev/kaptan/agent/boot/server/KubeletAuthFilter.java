@@ -70,7 +70,7 @@ final class KubeletAuthFilter extends HttpFilter {
         }
     }
 
-    /** Bearer tokens grant read access to metrics only. */
+    /** Authorizes a request with a bearer token. Tokens can only read metrics and stats. */
     private int authorizeToken(HttpServletRequest request) {
         var subresource = SUBRESOURCES.get(request.getRequestURI());
         if (subresource == null || !request.getMethod().equals("GET")) {

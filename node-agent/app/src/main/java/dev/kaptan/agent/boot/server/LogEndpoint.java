@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Serves {@code /containerLogs}: the log of a container, optionally followed. */
+/** Serves {@code /containerLogs}, which returns or streams the log of a container. */
 @RestController
 final class LogEndpoint {
     private static final Logger log = LoggerFactory.getLogger(LogEndpoint.class);

@@ -24,7 +24,7 @@ final class PodOrContainerLookupException extends RuntimeException {
         return new PodOrContainerLookupException(HttpStatus.BAD_REQUEST, message);
     }
 
-    /** Returns a 503 error: it is not known whether the target exists. */
+    /** Returns a 503 error, for when the agent does not know yet whether the target exists. */
     static PodOrContainerLookupException unavailable(String message) {
         return new PodOrContainerLookupException(HttpStatus.SERVICE_UNAVAILABLE, message);
     }

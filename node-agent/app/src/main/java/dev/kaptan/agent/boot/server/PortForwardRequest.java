@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The ports that a client wants forwarded.
  *
- * @param ports empty if the client names them later over SPDY
+ * @param ports the port numbers; empty for SPDY, where each stream names its port
  */
 record PortForwardRequest(String sandboxId, List<Integer> ports) {
 

@@ -27,8 +27,8 @@ import java.util.concurrent.ExecutorService;
 
 /**
  * Serves exec, attach and port-forward over SPDY/3.1, which most client-go tools and older kubectl
- * versions use. Like upstream's {@code httpstream.Handshake}, it picks the first client protocol
- * that it supports.
+ * versions use. Like upstream's {@code httpstream.Handshake}, selects the first supported protocol
+ * that the client offers.
  */
 @RestController
 final class SpdyEndpoint {

@@ -37,8 +37,10 @@ final class SpdyServerConnection implements TunnelConnection.Backend {
     interface StreamsFactory {
 
         /**
+         * Creates the handler for one connection.
+         *
          * @param frames writes frames to the client
-         * @param ended to be run once everything has been sent to the client
+         * @param ended the callback that the handler runs once it has sent everything
          */
         ClientStreamHandler begin(SpdySession frames, Runnable ended);
     }
@@ -49,8 +51,8 @@ final class SpdyServerConnection implements TunnelConnection.Backend {
     }
 
     /**
-     * Waits for the client to finish reading and disconnect first: closing a connection with unread
-     * input also discards data in flight to the client.
+     * Closes the connection after the client has disconnected or a timeout has passed. Closing it
+     * earlier, with unread input, could discard data that the client has not received yet.
      */
     private void closeGracefully() {
         threads.execute(() -> {

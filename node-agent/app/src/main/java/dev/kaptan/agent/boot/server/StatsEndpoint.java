@@ -43,9 +43,6 @@ final class StatsEndpoint {
     private final VolumeStatsCache claims;
     private final InstantSource clock;
 
-    /**
-     * @param onlyNodeOnHost whether this is the only node on the host
-     */
     StatsEndpoint(
             RuntimePodCache view,
             ContainerRuntime runtime,

@@ -24,8 +24,8 @@ import java.util.Map;
 /**
  * Serves {@code /volumes/NAME} and {@code /snapshots/NAME}, which the controllers call through
  * {@code nodes/proxy} to create and remove the directory of a PersistentVolume or snapshot. All
- * calls are idempotent. Copies run in the background; {@code ready} is false until a copy is
- * complete.
+ * calls are idempotent. Copies run in the background; the response field {@code ready} is false
+ * until a copy is complete.
  */
 @RestController
 final class VolumeProvisioningEndpoint {
@@ -41,6 +41,8 @@ final class VolumeProvisioningEndpoint {
     }
 
     /**
+     * Creates the directory of a volume.
+     *
      * @param snapshot the snapshot to restore from, or null
      * @param volume the volume to clone, or null
      */
@@ -74,6 +76,8 @@ final class VolumeProvisioningEndpoint {
     }
 
     /**
+     * Creates a snapshot of a volume.
+     *
      * @param volume the source volume; null to only check whether the snapshot exists
      */
     @PutMapping(value = "/snapshots/{name}", produces = MediaType.APPLICATION_JSON_VALUE)

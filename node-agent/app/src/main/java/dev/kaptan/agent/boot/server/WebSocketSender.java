@@ -62,7 +62,9 @@ final class WebSocketSender {
         }
     }
 
-    /** Idempotent. Must also be called after the client has disconnected. */
+    /**
+     * Closes the WebSocket. Idempotent, and required even if the client has already disconnected.
+     */
     void close() {
         closed.countDown();
         try {

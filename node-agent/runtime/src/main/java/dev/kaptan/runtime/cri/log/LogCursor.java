@@ -29,7 +29,7 @@ final class LogCursor implements AutoCloseable {
         this.log = log;
     }
 
-    /** Continues with the first line of a file. */
+    /** Moves the cursor to the first line of the given file. */
     void moveTo(Path file) throws IOException {
         close();
         try {
@@ -65,8 +65,8 @@ final class LogCursor implements AutoCloseable {
     }
 
     /**
-     * Moves to the next log file, if there is one. Rereads the current file first, because the
-     * engine writes to it until it opens the next.
+     * Moves to the next log file; returns false if there is none. The current file is first read
+     * once more, because the engine may have written to it just before rotation.
      */
     private boolean advance() throws IOException {
         Path successor = successor();

@@ -64,7 +64,7 @@ public final class LogFiles {
         return find((file, is) -> is.size() > bytes && file.toString().endsWith(".log"));
     }
 
-    /** Returns the logs that were renamed but not yet reopened by the engine. */
+    /** Returns the log paths that were rotated away and that the engine has not recreated yet. */
     List<Path> missing() throws IOException {
         return find((file, is) -> file.toString().contains(".log.")).stream()
                 .map(file -> file.toString().replaceFirst("\\.log\\.[^/]*$", ".log"))

@@ -20,7 +20,7 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent") // never compared; copying would be wasteful
 record LogLine(String time, LogStream stream, boolean complete, byte[] content) {
 
-    /** Returns null for a malformed line; a power failure can truncate the file. */
+    /** Parses a line. Returns null if it is malformed, for example truncated by a power failure. */
     static @Nullable LogLine parse(byte[] line) {
         int time = space(line, 0);
         int stream = space(line, time + 1);

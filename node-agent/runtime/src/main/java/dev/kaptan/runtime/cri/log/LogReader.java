@@ -38,7 +38,10 @@ public final class LogReader {
     }
 
     /**
-     * @param mayStillWrite whether the container may still write; called while there is no new data
+     * Copies the requested part of a log to the sink.
+     *
+     * @param mayStillWrite whether the container may still write; checked while waiting for new
+     *     data
      */
     public static void copy(
             Path log, LogOptions options, LogSink sink, BooleanSupplier mayStillWrite)

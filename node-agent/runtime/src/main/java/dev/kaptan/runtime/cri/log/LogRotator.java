@@ -35,10 +35,10 @@ public final class LogRotator {
     }
 
     /**
-     * Checks all logs once.
+     * Rotates every log that exceeds the size limit.
      *
-     * @param writer returns an action that makes the engine reopen a log; null if no running
-     *     container writes to it
+     * @param writer maps a log to the action that makes the engine reopen it, or to null if no
+     *     running container writes to it
      */
     public void rotate(Function<Path, @Nullable Runnable> writer) {
         try {

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The position at which the last lines of a log start.
+ * The position at which the last N lines of a log start, for {@code tailLines}.
  *
- * @param file null if there is none
- * @param skipped the number of container lines to skip at the start of the file
+ * @param file the file that contains the position, or null if the log has no files
+ * @param skipped the number of lines to skip at the start of that file
  */
 record LogTail(@Nullable Path file, long skipped) {
 
-    /** Counts backwards from the newest file, to avoid reading old ones unnecessarily. */
+    /** Finds where the last {@code lines} lines start, reading the newest files first. */
     static LogTail of(Path log, long lines) throws IOException {
         List<Path> parts = LogFiles.parts(log);
         long missing = lines;

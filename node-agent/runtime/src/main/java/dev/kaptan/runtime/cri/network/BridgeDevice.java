@@ -49,7 +49,7 @@ public final class BridgeDevice {
 
     /** Issues ioctls for one network interface. */
     private interface InterfaceIoctl {
-        /** Returns false if the ioctl fails. */
+        /** Issues one ioctl and returns whether it succeeded. */
         boolean call(long operation) throws Throwable;
     }
 
@@ -58,8 +58,9 @@ public final class BridgeDevice {
     }
 
     /**
-     * Creates a bridge with the first address of a range. Its MAC address is fixed, because a
-     * change when interfaces join or leave would disconnect the others for some seconds.
+     * Creates a bridge and gives it the first address of the range. The MAC address is pinned,
+     * because the kernel would otherwise change it as Pods come and go, which briefly disconnects
+     * the other Pods.
      *
      * @return false if a bridge of that name exists or it cannot be created
      */
@@ -90,7 +91,7 @@ public final class BridgeDevice {
         return SIOCSIFFLAGS;
     }
 
-    /** Returns false if there is no bridge of that name or it cannot be removed. */
+    /** Removes a bridge. Returns false if it does not exist or cannot be removed. */
     public static boolean remove(String name) {
         return withInterface(
                 name,

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Maintains the host's iptables rules for Pod traffic: a Docker engine on the same host drops
- * unknown traffic, and packets to other hosts must be masqueraded.
+ * Maintains the host's iptables rules for Pod traffic. They accept traffic that a Docker engine on
+ * the same host would drop, and masquerade outgoing packets.
  */
 final class BridgeIptablesRules {
 
@@ -62,8 +62,8 @@ final class BridgeIptablesRules {
     }
 
     /**
-     * Restores missing rules; cheap if it was called recently. The next call retries failures,
-     * because the bundled engine provides the command only some seconds after startup.
+     * Restores missing rules, at most once per recheck interval. After a failure the next call
+     * retries, because the embedded engine may still be installing iptables.
      */
     void ensurePeriodically() {
         long now = System.nanoTime();

@@ -50,8 +50,8 @@ public final class CniBridgeNetwork implements CniNetwork {
     }
 
     /**
-     * Creates the bridge before the CNI plugin would, because host-network Pods may already listen
-     * on its address.
+     * Creates the bridge without waiting for the CNI plugin, because host-network Pods may need its
+     * address first.
      */
     private void ensureBridge() {
         String name = settings.bridge();
@@ -62,8 +62,8 @@ public final class CniBridgeNetwork implements CniNetwork {
     }
 
     /**
-     * Writes in place, because containerd does not notice a file that is renamed into the
-     * directory.
+     * Writes the node's CNI configuration. The file is written in place, because containerd does
+     * not notice one that is renamed into the directory.
      */
     private void configure(Ipv4Cidr podCidr) {
         Path file = settings.configDirectory().resolve("10-kaptan.conflist");

@@ -9,14 +9,12 @@ public interface CniNetwork {
     /** Sets the node's Pod CIDR; throws if it does not fit this network. */
     void setPodCidr(Ipv4Cidr podCidr);
 
-    /** Prepares everything that the sandbox needs, or throws. */
+    /** Prepares the network for a new sandbox, or throws if the sandbox cannot be started on it. */
     void prepare(SandboxSpec spec);
 
     /**
-     * Returns whether the engine already uses the current configuration, which it picks up with a
-     * short delay.
-     *
-     * @param address the address that a sandbox received
+     * Returns whether a sandbox's address comes from the current CNI configuration. The engine
+     * loads a changed configuration with a short delay.
      */
     boolean isCurrent(String address);
 }

@@ -10,15 +10,15 @@ import java.nio.file.Path;
 public sealed interface CniSettings {
 
     /**
-     * A bridge that this node configures and all nodes on the engine share, each with a part of its
-     * addresses.
+     * A bridge network that all nodes on the engine share. Each node allocates from its own part of
+     * the subnet.
      *
      * @param configDirectory the {@code cni_conf_dir} of the node's runtime handler, exclusive to
      *     this node
      * @param addressDirectory the directory that records the addresses in use
-     * @param bridge the name of the host interface, created by the first sandbox
+     * @param bridge the name of the host interface
      * @param clusterCidr the bridge's subnet; its first address is the host's
-     * @param iptables the iptables program; a bare name is looked up on the path
+     * @param iptables the iptables program; a bare name is looked up on the {@code PATH}
      */
     record Bridge(
             Path configDirectory,

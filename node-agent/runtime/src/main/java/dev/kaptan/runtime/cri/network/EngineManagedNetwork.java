@@ -16,8 +16,10 @@ public final class EngineManagedNetwork implements CniNetwork {
     private final AtomicReference<Object> lastSent = new AtomicReference<>(new Object());
 
     /**
-     * @param updateEngine passes the Pod CIDR to the engine, which may use it in a configuration
-     *     template
+     * Creates the network.
+     *
+     * @param updateEngine passes the Pod CIDR to the engine, which may use it in a CNI
+     *     configuration template
      */
     public EngineManagedNetwork(Consumer<Ipv4Cidr> updateEngine) {
         this.updateEngine = updateEngine;

@@ -8,7 +8,10 @@ import java.util.Locale;
 public final class ExecStartErrors {
     private ExecStartErrors() {}
 
-    /** Returns the exit code that a shell would use: 127, 126, or null for any other error. */
+    /**
+     * Maps an error message to a shell exit code: 127 (not found), 126 (permission denied), or null
+     * for other errors.
+     */
     public static @Nullable Integer exitCode(String message) {
         String text = message.toLowerCase(Locale.ROOT);
         if (text.contains("no such file or directory") || text.contains("executable file")) {

@@ -1,11 +1,12 @@
 package dev.kaptan.runtime.cri.stream;
 
-/** Determines the exit code of the process behind a session. */
+/** Determines the exit code of an exec or attach session's process. */
 @FunctionalInterface
 public interface ExitCodeResolver {
 
     /**
-     * @param status the final status of the connection
+     * Returns the exit code, given the status that the streaming server sent when the session
+     * ended.
      */
     int code(RemoteExitStatus status) throws InterruptedException;
 }

@@ -12,7 +12,7 @@ import java.io.IOException;
  * v4.channel.k8s.io}.
  *
  * @param exitCode null if no command ran
- * @param message why it could not be started, or empty
+ * @param message why the command could not be started, or empty
  */
 public record RemoteExitStatus(@Nullable Integer exitCode, String message) {
 

@@ -24,7 +24,8 @@ final class SpdyConnection {
     }
 
     /**
-     * Passes frames to the receiver until the peer ends the session, then releases its resources.
+     * Passes incoming frames to the receiver until the peer ends the SPDY session, then closes the
+     * session.
      */
     void receive(SpdySession.FrameListener receiver) throws IOException {
         InputStream in = connection.in();

@@ -23,6 +23,8 @@ public final class StreamingServerClient {
     private final ScheduledExecutorService watchdog;
 
     /**
+     * Creates the client.
+     *
      * @param timeout the timeout for the server's response
      * @param watchdog aborts calls that take too long
      */
@@ -31,17 +33,13 @@ public final class StreamingServerClient {
         this.watchdog = watchdog;
     }
 
-    /**
-     * @param url the URL that the engine returned for one session
-     */
+    /** Opens an exec or attach session at the URL that the engine returned for it. */
     public StreamSession connect(String url, StreamOptions options, ExitCodeResolver exit) {
         return upgraded(
                 url, "v4.channel.k8s.io", stream -> SpdyStreamSession.start(stream, options, exit));
     }
 
-    /**
-     * @param url the URL that the engine returned for a sandbox
-     */
+    /** Opens a port-forward connection at the URL that the engine returned for the sandbox. */
     public PortConnection connectPort(String url, int port) {
         return upgraded(
                 url, "portforward.k8s.io", stream -> SpdyPortConnection.start(stream, port));

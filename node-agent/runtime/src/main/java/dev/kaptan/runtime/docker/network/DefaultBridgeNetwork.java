@@ -64,12 +64,12 @@ public final class DefaultBridgeNetwork implements DockerPodNetwork {
 
     @Override
     public void confirm(NetworkAssignment networkAssignment) {
-        // the engine manages the addresses
+        // Nothing to do: Docker manages the addresses on its default bridge.
     }
 
     @Override
     public void release(Ipv4Address address) {
-        // the engine manages the addresses
+        // Nothing to do: Docker manages the addresses on its default bridge.
     }
 
     @Override

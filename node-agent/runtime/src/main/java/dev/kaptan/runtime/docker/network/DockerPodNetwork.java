@@ -9,7 +9,7 @@ public interface DockerPodNetwork {
     /** Sets the node's Pod CIDR; throws if it does not fit this network. */
     void setPodCidr(Ipv4Cidr podCidr);
 
-    /** Reserves an assignment for a new sandbox, creating the network if necessary. */
+    /** Reserves the network and IP address for a new sandbox, creating the network if necessary. */
     NetworkAssignment reserve();
 
     /** Confirms that the engine now has a container with the assigned address. */
@@ -18,7 +18,10 @@ public interface DockerPodNetwork {
     /** Releases the address of a sandbox that was removed or never created. Idempotent. */
     void release(Ipv4Address address);
 
-    /** Makes the next start check the network again, after a sandbox has failed to start. */
+    /**
+     * Makes the next sandbox start check that the network still exists. Called after a failed
+     * start.
+     */
     void invalidate();
 
     /** Removes the network from the engine if it was created for Pods and no container uses it. */

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * One user-defined bridge for all nodes of an engine. Each node assigns addresses explicitly from
- * its own range, so the user's daemon needs no configuration.
+ * One user-defined Docker bridge network for all nodes of an engine. Each node assigns addresses
+ * from its own Pod CIDR, so the Docker daemon needs no configuration changes.
  */
 public final class SharedBridgeNetwork implements DockerPodNetwork {
 
@@ -28,7 +28,9 @@ public final class SharedBridgeNetwork implements DockerPodNetwork {
     private final AtomicBoolean ready = new AtomicBoolean();
 
     /**
-     * @param taken the addresses of this node's live sandboxes according to the engine
+     * Creates the network.
+     *
+     * @param taken supplies the addresses of this node's live sandboxes, as Docker reports them
      */
     public SharedBridgeNetwork(
             NetworkSettings.SharedNetwork settings,

@@ -13,8 +13,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Fills in missing timestamps on CertificateSigningRequest conditions, which are used to delete old
- * requests. Cannot be disabled; upstream does this in its registry.
+ * Fills in missing timestamps on CertificateSigningRequest conditions. The cleanup of old requests
+ * relies on them. This plugin cannot be disabled, because upstream does this in its registry.
  */
 public final class CsrConditionTimeDefaulter implements AdmissionPlugin {
 

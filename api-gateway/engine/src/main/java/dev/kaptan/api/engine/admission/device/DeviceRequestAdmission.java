@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Rejects device selectors that do not compile or are too costly, and admin access to devices
- * outside Namespaces labelled for it.
+ * Rejects device selectors that do not compile or are too costly. Also rejects admin access to
+ * devices unless the Namespace has the label that allows it.
  */
 public final class DeviceRequestAdmission implements AdmissionPlugin {
 
@@ -56,7 +56,7 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
         }
     }
 
-    /** Unchanged selectors are not validated again, even if they would now be rejected. */
+    /** Validates a DeviceClass's selectors, unless the update leaves them unchanged. */
     private static void deviceClass(AdmissionRequest request, JsonNode spec, FieldErrors errors) {
         ObjectNode old = request.old();
         if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
@@ -64,7 +64,7 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
         }
     }
 
-    /** Validates only creations, because a claim's spec is immutable. */
+    /** Validates a new claim's device requests. Updates cannot change the spec. */
     private void claim(AdmissionRequest request, JsonNode spec, String path, FieldErrors errors) {
         if (request.old() != null) {
             return;
@@ -86,7 +86,10 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
         }
     }
 
-    /** Uses the ResourceClaim field path for templates too, as upstream does. */
+    /**
+     * Requires the Namespace label that allows admin access. As in upstream, the error uses the
+     * ResourceClaim field path even for templates.
+     */
     private void requireAdminAccessLabel(String namespace, int index, FieldErrors errors) {
         JsonNode labels = namespaces.labels(namespaces.key("", namespace));
         if (!labels.path(ADMIN).asString("").equals("true")) {

@@ -13,7 +13,7 @@ import java.util.Set;
 /** Validates objects against the bounds of one LimitRange. */
 record LimitRangeValidator(ObjectNode range) {
 
-    /** Returns the distinct violations, with upstream's messages. */
+    /** Returns a Pod's distinct violations of the LimitRange, with upstream's messages. */
     Set<String> validatePod(ObjectNode pod) {
         var violations = new LinkedHashSet<String>();
         for (ObjectNode item : Json.objectsAt(range, "spec", "limits")) {
@@ -43,7 +43,7 @@ record LimitRangeValidator(ObjectNode range) {
         }
     }
 
-    /** Returns the distinct violations, with upstream's messages. */
+    /** Returns a claim's distinct violations of the LimitRange, with upstream's messages. */
     Set<String> validateClaim(ObjectNode claim) {
         ResourceAmounts requests =
                 ResourceAmounts.of(Json.at(claim, "spec", "resources", "requests"));

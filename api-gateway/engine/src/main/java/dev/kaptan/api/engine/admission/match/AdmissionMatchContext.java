@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An admission request with the lazily computed, cached data that rules, selectors and conditions
- * need. Not thread-safe. Create a new one when the object changes.
+ * An admission request together with the data that rules, selectors and match conditions need,
+ * computed on first use. Not thread-safe. Create a new context when the object changes.
  */
 public final class AdmissionMatchContext {
 

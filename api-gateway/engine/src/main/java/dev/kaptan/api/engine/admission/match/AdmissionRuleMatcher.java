@@ -37,7 +37,7 @@ public final class AdmissionRuleMatcher {
      * Parses the {@code MatchResources} of a policy or binding. Without rules, it matches every
      * resource.
      *
-     * @param json a missing node to match everything
+     * @param json the {@code MatchResources}; if absent, everything matches
      */
     public static AdmissionRuleMatcher ofPolicy(JsonNode json) {
         JsonNode rules = json.path("resourceRules");
@@ -51,8 +51,8 @@ public final class AdmissionRuleMatcher {
     }
 
     /**
-     * Returns the matching resource version, either the request's or an equivalent one, or null if
-     * the request does not match.
+     * Returns the API version of the resource that the rules match: the request's own or an
+     * equivalent one. Returns null if the request does not match.
      */
     public @Nullable ServedResource match(AdmissionMatchContext matchContext) {
         AdmissionRequest request = matchContext.request();
@@ -120,7 +120,8 @@ public final class AdmissionRuleMatcher {
     }
 
     /**
-     * A Namespace is cluster-scoped, although requests for it carry its name as their namespace.
+     * Returns whether the resource has the rule's scope. A Namespace counts as cluster-scoped,
+     * although requests for it carry its name as their namespace.
      */
     private static boolean hasScope(String scope, AdmissionRequest request) {
         boolean namespaced = request.resource().kind().namespaced();

@@ -20,6 +20,8 @@ public final class CelEvaluator {
     private long remainingBudget;
 
     /**
+     * Creates an evaluator.
+     *
      * @param values the variable values, which are copied
      * @param limit the total cost budget for all expressions
      */
@@ -33,6 +35,8 @@ public final class CelEvaluator {
     }
 
     /**
+     * Evaluates an expression and charges its cost to the budget.
+     *
      * @param program null if the expression did not compile
      * @throws CelException if the evaluation fails
      */

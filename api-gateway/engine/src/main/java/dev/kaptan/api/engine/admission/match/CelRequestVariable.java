@@ -52,15 +52,14 @@ public final class CelRequestVariable {
 
     private CelRequestVariable() {}
 
-    /** The value of the variable. */
     static Object value(AdmissionRequest request, ServedResource version) {
         return TYPE.valueOf(json(request, version));
     }
 
     /**
-     * Returns all fields except the UID and objects, including empty ones.
+     * Returns the AdmissionRequest with all fields, even empty ones, except the UID and objects.
      *
-     * @param version the resource version that the rules matched
+     * @param version the resource in the API version that the rules matched
      */
     public static ObjectNode json(AdmissionRequest request, ServedResource version) {
         ObjectNode json = Json.object();

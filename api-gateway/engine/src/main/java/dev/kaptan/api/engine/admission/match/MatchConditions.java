@@ -25,6 +25,8 @@ public final class MatchConditions {
     }
 
     /**
+     * Compiles the match conditions.
+     *
      * @param owner the object that has the {@code matchConditions} field
      * @param path the owner's field path; may be empty
      */

@@ -30,6 +30,8 @@ public final class MutationApplier {
     private MutationApplier() {}
 
     /**
+     * Replaces the request's object with the mutated one.
+     *
      * @param mutated the whole mutated object in {@code version}; the caller must not use it
      *     afterwards
      * @return whether the object changed
@@ -78,7 +80,7 @@ public final class MutationApplier {
         }
     }
 
-    /** The namespace cannot change, and only a new object may be renamed. */
+    /** Rejects a mutation that changes the namespace or renames an existing object. */
     private static void requireSameIdentity(ObjectNode patched, AdmissionRequest request) {
         boolean renamed =
                 request.old() != null && !MetadataFields.name(patched).equals(request.name());

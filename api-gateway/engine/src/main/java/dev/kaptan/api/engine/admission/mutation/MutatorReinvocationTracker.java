@@ -22,7 +22,7 @@ public final class MutatorReinvocationTracker {
     private @Nullable ObjectNode object;
     private @Nullable ObjectNode last;
 
-    /** Starts the first or second round for a write. */
+    /** Starts a round of webhook or policy calls: the first one or the reinvocation. */
     public void begin(AdmissionRequest request) {
         reinvocation = request.reinvocation();
         object = request.object();
@@ -36,11 +36,7 @@ public final class MutatorReinvocationTracker {
         invoked.clear();
     }
 
-    /**
-     * Returns whether to invoke a webhook or policy in this round.
-     *
-     * @param id its ID
-     */
+    /** Returns whether to invoke the webhook or policy with this ID in the current round. */
     public boolean shouldInvoke(String id) {
         return reinvocation == null || !reinvocation.isReinvocation() || due.contains(id);
     }

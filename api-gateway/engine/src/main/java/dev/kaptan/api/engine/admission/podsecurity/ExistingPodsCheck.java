@@ -14,10 +14,10 @@ import java.util.TreeMap;
 /** Warns about the existing Pods of a Namespace that violate a new enforce level. */
 final class ExistingPodsCheck {
 
-    /** Upstream's limit. */
+    /** The maximum number of existing Pods to check, as in upstream. */
     private static final int MAX_PODS_CHECKED = 3000;
 
-    /** Pods that violate the same rules: the first by name, and their count. */
+    /** A group of Pods with the same violations: the first Pod's name and the group's size. */
     private record ViolationGroup(String first, int size) {
 
         ViolationGroup and(ViolationGroup other) {

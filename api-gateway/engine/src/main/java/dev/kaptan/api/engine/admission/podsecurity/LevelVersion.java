@@ -13,9 +13,7 @@ public record LevelVersion(PodSecurityLevel level, String version) {
 
     private static final Pattern RELEASE = Pattern.compile("v1\\.(0|[1-9][0-9]{0,8})");
 
-    /**
-     * @throws IllegalArgumentException if the version is malformed
-     */
+    /** Rejects a malformed version with an IllegalArgumentException. */
     public LevelVersion {
         if (!isVersion(version)) {
             throw new IllegalArgumentException("must be \"latest\" or \"v1.x\", not " + version);
@@ -49,7 +47,7 @@ public record LevelVersion(PodSecurityLevel level, String version) {
 
     private static final int NEWEST = Integer.MAX_VALUE - 1;
 
-    /** The minor version; greater than that of any release for {@code latest}. */
+    /** Returns the minor version. For {@code latest}, it exceeds that of any release. */
     int minor() {
         return version.equals(LATEST)
                 ? NEWEST

@@ -5,10 +5,10 @@ import java.util.Set;
 /**
  * Upstream's {@code PodSecurityConfiguration}.
  *
- * @param defaults for Namespaces without labels
- * @param exemptNamespaces whose Pods are not checked
- * @param exemptUsers who may create any Pod
- * @param exemptRuntimeClasses whose Pods are not checked
+ * @param defaults the levels for Namespaces without labels
+ * @param exemptNamespaces namespaces whose Pods are not checked
+ * @param exemptUsers users who may create any Pod
+ * @param exemptRuntimeClasses RuntimeClasses whose Pods are not checked
  */
 public record PodSecurityConfig(
         NamespacePolicy defaults,

@@ -60,7 +60,7 @@ public final class PodSecurityEvaluator {
     /**
      * Evaluates a Pod creation or {@linkplain #isSignificantUpdate significant update}.
      *
-     * @param labels the Namespace's labels; a missing node if there are none
+     * @param labels the Namespace's labels; may be absent
      */
     public PodSecurityVerdict pod(String namespace, JsonNode labels, String user, JsonNode pod) {
         return decide(namespace, labels, user, pod, true);
@@ -69,8 +69,8 @@ public final class PodSecurityEvaluator {
     /**
      * Evaluates a workload's Pod template. The workload itself is never rejected, only its Pods.
      *
-     * @param labels the Namespace's labels; a missing node if there are none
-     * @param template with {@code metadata} and {@code spec}
+     * @param labels the Namespace's labels; may be absent
+     * @param template the Pod template, with {@code metadata} and {@code spec}
      */
     public PodSecurityVerdict workload(
             String namespace, JsonNode labels, String user, JsonNode template) {
@@ -144,7 +144,7 @@ public final class PodSecurityEvaluator {
      * Evaluates a Namespace creation or update. Existing Pods are unaffected by a new level, but
      * the client is warned about those that violate it.
      *
-     * @param labels the new labels; a missing node if there are none
+     * @param labels the new labels; may be absent
      * @param oldLabels null for a new Namespace
      * @param pods supplies the Namespace's Pods; called only if the level becomes stricter
      */

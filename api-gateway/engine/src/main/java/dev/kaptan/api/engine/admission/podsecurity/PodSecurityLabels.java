@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The parsed {@code pod-security.kubernetes.io/*} labels of a Namespace. An invalid label makes
- * {@code enforce} as strict as possible, and the other two modes permissive.
+ * The parsed {@code pod-security.kubernetes.io/*} labels of a Namespace. An invalid level counts as
+ * restricted for {@code enforce}, and as privileged for {@code audit} and {@code warn}.
  *
  * @param errors the label validation errors
  */
@@ -21,9 +21,7 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
 
     private static final String PREFIX = "pod-security.kubernetes.io/";
 
-    /**
-     * @param labels a JSON object of strings; a missing node if there are none
-     */
+    /** Parses a Namespace's labels. Absent labels count as empty. */
     static PodSecurityLabels read(JsonNode labels, NamespacePolicy defaults) {
         if (labels.isEmpty()) {
             return new PodSecurityLabels(defaults, List.of());
@@ -106,7 +104,7 @@ record PodSecurityLabels(NamespacePolicy policy, List<Cause> errors) {
     }
 
     /**
-     * Lists the modes that the labels set above privileged, such as {@code
+     * Formats the modes that the labels make stricter than privileged, such as {@code
      * enforce=baseline:latest}.
      */
     String shown(JsonNode labels) {

@@ -12,7 +12,7 @@ final class PodSecurityStandards {
 
     private static final int NEVER = Integer.MAX_VALUE;
 
-    /** One check, which may depend on the requested minor version. */
+    /** One Pod Security check, whose rules may depend on the Kubernetes minor version. */
     interface PodCheck {
         @Nullable PodSecurityViolation check(PodSecurityView pod, int minor);
     }
@@ -21,8 +21,8 @@ final class PodSecurityStandards {
      * A check and the versions it applies to.
      *
      * @param since the first minor version that has the check
-     * @param replacedSince the minor version from which the restricted level uses its own check
-     *     instead
+     * @param replacedSince the minor version from which the restricted level replaces this check
+     *     with a stricter one
      */
     private record VersionedCheck(
             PodSecurityLevel level, int since, int replacedSince, PodCheck podCheck) {
@@ -67,11 +67,7 @@ final class PodSecurityStandards {
         return new VersionedCheck(PodSecurityLevel.RESTRICTED, since, NEVER, podCheck);
     }
 
-    /**
-     * Returns a Pod's violations of a level.
-     *
-     * @param pod with {@code metadata} and {@code spec}
-     */
+    /** Returns the ways in which a Pod or Pod template violates a level. */
     static List<PodSecurityViolation> violations(LevelVersion requested, JsonNode pod) {
         if (requested.privileged()) {
             return List.of();

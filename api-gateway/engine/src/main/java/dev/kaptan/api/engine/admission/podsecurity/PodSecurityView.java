@@ -16,9 +16,7 @@ import java.util.function.Predicate;
  */
 record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> containers) {
 
-    /**
-     * @param pod with {@code metadata} and {@code spec}
-     */
+    /** Creates a view of a Pod or Pod template. */
     static PodSecurityView of(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         var containers = new ArrayList<>(Json.objectsAt(spec, "initContainers"));
@@ -28,7 +26,6 @@ record PodSecurityView(JsonNode annotations, JsonNode spec, List<ObjectNode> con
                 Json.at(pod, "metadata", "annotations"), spec, List.copyOf(containers));
     }
 
-    /** The security context of the Pod. */
     JsonNode security() {
         return spec.path("securityContext");
     }

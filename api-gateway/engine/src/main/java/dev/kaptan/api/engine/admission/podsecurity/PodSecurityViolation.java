@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PodSecurityViolation(String reason, String detail) {
 
-    /** Returns null if there are no offenders. */
+    /** Returns a violation by the named Pod or containers, or null if none are named. */
     static @Nullable PodSecurityViolation by(String reason, String offenders, String requirement) {
         return offenders.isEmpty()
                 ? null

@@ -22,9 +22,7 @@ final class ViolationMessages {
         return plural("container", names) + " " + quoted(names);
     }
 
-    /**
-     * Returns text such as {@code pod and container "a"}, or an empty string if neither applies.
-     */
+    /** Names what sets a field, such as {@code pod and container "a"}; empty if nothing does. */
     static String setters(boolean pod, List<String> containers) {
         var parts = new ArrayList<String>();
         if (pod) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * A ValidatingAdmissionPolicyBinding or MutatingAdmissionPolicyBinding.
  *
- * @param paramRef a missing node if the binding has no parameters
+ * @param paramRef {@code MissingNode} if the binding has no parameters
  * @param actions the actions on a failed validation; empty for mutating policies
  */
 record AdmissionPolicyBinding(

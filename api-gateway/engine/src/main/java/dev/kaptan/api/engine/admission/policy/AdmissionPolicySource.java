@@ -40,7 +40,7 @@ final class AdmissionPolicySource<P> {
     /**
      * A policy and binding that match a request.
      *
-     * @param version the resource version that the rules matched
+     * @param version the resource in the API version that the rules matched
      */
     record BoundPolicy<P>(
             String policyName, P policy, AdmissionPolicyBinding binding, ServedResource version) {}
@@ -56,8 +56,10 @@ final class AdmissionPolicySource<P> {
     private final CompilationCache<PolicyWithMatcher<P>> knownPolicies;
 
     /**
-     * @param plural the policy resource
-     * @param bindings the binding resource
+     * Creates a source for one kind of policy.
+     *
+     * @param plural the resource name of the policies
+     * @param bindings the resource name of their bindings
      * @param compiler compiles a policy and collects its expression errors
      */
     AdmissionPolicySource(
@@ -85,9 +87,9 @@ final class AdmissionPolicySource<P> {
     }
 
     /**
-     * Validates the expressions of a policy of this kind.
+     * Validates the expressions if the request writes a policy that this source provides.
      *
-     * @throws ApiException Invalid if one does not compile
+     * @throws ApiException Invalid if an expression does not compile
      */
     void check(AdmissionRequest request) {
         ObjectNode policy = request.object();

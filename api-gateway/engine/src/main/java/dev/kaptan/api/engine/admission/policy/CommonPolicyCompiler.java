@@ -38,9 +38,6 @@ final class CommonPolicyCompiler {
     private final AdmissionCelCompiler celCompiler;
     private final Map<String, DeclaredType> known = new LinkedHashMap<>();
 
-    /**
-     * @param errors collects the expression errors
-     */
     CommonPolicyCompiler(ObjectNode policy, FieldErrors errors) {
         this.name = MetadataFields.name(policy);
         this.spec = Json.ensureObject(policy, "spec");
@@ -72,8 +69,8 @@ final class CommonPolicyCompiler {
     }
 
     /**
-     * Returns a variable's type if it is scalar, otherwise {@code dyn}. A validation that is only a
-     * variable needs the known type.
+     * Returns a variable's type if it is scalar, otherwise {@code dyn}. The exact type lets a
+     * validation such as {@code variables.ok} type-check as a boolean.
      */
     private static DeclaredType type(@Nullable CelProgram program) {
         return program != null && SCALARS.contains(program.resultType())

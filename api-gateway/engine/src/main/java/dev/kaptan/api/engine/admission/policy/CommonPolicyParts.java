@@ -11,11 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/**
- * The parts common to validating and mutating admission policies.
- *
- * @param spec the policy's spec
- */
+/** The parts common to validating and mutating admission policies. */
 record CommonPolicyParts(
         String name, ObjectNode spec, MatchConditions conditions, List<NamedProgram> variables) {
 
@@ -37,7 +33,7 @@ record CommonPolicyParts(
         return Json.text(spec, "failurePolicy").equals("Ignore");
     }
 
-    /** Returns the kind of the parameters, or a missing node if there are none. */
+    /** Returns {@code spec.paramKind}, or {@code MissingNode} if the policy has no parameters. */
     JsonNode paramKind() {
         return spec.path("paramKind");
     }

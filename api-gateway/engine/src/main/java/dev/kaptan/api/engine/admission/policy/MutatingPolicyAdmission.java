@@ -20,6 +20,8 @@ public final class MutatingPolicyAdmission implements AdmissionPlugin {
     private final AdmissionPolicySource<MutatingPolicy> policies;
 
     /**
+     * Creates the plugin.
+     *
      * @param serving false during cluster bootstrap, so that a broken policy cannot prevent startup
      */
     public MutatingPolicyAdmission(

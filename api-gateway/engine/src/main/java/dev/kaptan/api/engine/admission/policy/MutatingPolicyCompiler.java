@@ -16,9 +16,7 @@ final class MutatingPolicyCompiler {
 
     private MutatingPolicyCompiler() {}
 
-    /**
-     * @param errors collects the expression errors
-     */
+    /** Compiles a policy and adds its expression errors to {@code errors}. */
     static MutatingPolicy compile(ObjectNode json, FieldErrors errors) {
         var compiler = new CommonPolicyCompiler(json, errors);
         CommonPolicyParts policyParts = compiler.definition();
@@ -45,7 +43,7 @@ final class MutatingPolicyCompiler {
         String type = applied ? "Object" : "list(JSONPatch)";
         String text = Json.text(json, field, "expression");
         String place = path + "." + field + ".expression";
-        // If the field is absent, the kind's own validation reports it.
+        // Skips an absent field, which the policy's regular validation reports.
         CelProgram program =
                 json.has(field) ? celCompiler.compileTyped(type, environment, text, place) : null;
         return new Mutation(applied, text, program);

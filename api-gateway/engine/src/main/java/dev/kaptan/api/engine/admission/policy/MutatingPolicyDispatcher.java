@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class MutatingPolicyDispatcher {
 
-    /** The state that policies keep between the first round and reinvocation. */
+    /** The state that mutating policies keep between their first invocation and reinvocation. */
     private record PolicyReinvocationState(MutatorReinvocationTracker reinvocationContext) {}
 
     private final AdmissionRequest request;
@@ -38,6 +38,8 @@ final class MutatingPolicyDispatcher {
     private AdmissionMatchContext matchContext;
 
     /**
+     * Creates a dispatcher for one write.
+     *
      * @param subjects supplies a match context for the object's current state
      */
     MutatingPolicyDispatcher(

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Collects the failures of mutating policies with failure policy Fail, and then rejects the write.
+ * Collects the errors of mutating policies with {@code failurePolicy: Fail}, which reject the
+ * write.
  */
 final class MutationFailures {
 
@@ -30,7 +31,7 @@ final class MutationFailures {
         add(policy, source, "Invalid", String.valueOf(failure.getMessage()));
     }
 
-    /** Records missing parameters. */
+    /** Records that a policy's parameter objects could not be found. */
     void add(
             CommonPolicyParts policy,
             AdmissionPolicyBinding binding,
@@ -55,9 +56,7 @@ final class MutationFailures {
         causes.add(new Cause("", source + " denied request: " + message, ""));
     }
 
-    /**
-     * @throws ApiException with the first failure's message, if there are any failures
-     */
+    /** If any failure was recorded, rejects the write with the first failure's message. */
     void throwIfAny() {
         if (causes.isEmpty()) {
             return;

@@ -22,7 +22,7 @@ final class PolicyPatchApplier {
     private PolicyPatchApplier() {}
 
     /**
-     * Merges an {@code Object} like server-side apply.
+     * Merges an apply configuration (a CEL {@code Object}) into an object, like server-side apply.
      *
      * @param before an object of {@code kind}; not modified
      * @throws CelException if the merge fails
@@ -81,7 +81,8 @@ final class PolicyPatchApplier {
     }
 
     /**
-     * Prunes unknown fields from custom resources; upstream rejects them only for built-in kinds.
+     * Decodes a patched object. As in upstream, unknown fields are always pruned from custom
+     * resources and can be rejected only for built-in kinds.
      */
     private static ObjectNode decoded(Kind kind, ObjectNode object, FieldValidation validation) {
         boolean custom = kind.strategy().customSchema() != null;

@@ -32,6 +32,8 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
     private final AdmissionPolicySource<ValidatingPolicy> policies;
 
     /**
+     * Creates the plugin.
+     *
      * @param serving false during cluster bootstrap, so that a broken policy cannot prevent startup
      */
     public ValidatingPolicyAdmission(

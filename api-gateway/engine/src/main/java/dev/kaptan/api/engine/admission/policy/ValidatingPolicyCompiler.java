@@ -16,9 +16,7 @@ final class ValidatingPolicyCompiler {
 
     private ValidatingPolicyCompiler() {}
 
-    /**
-     * @param errors collects the expression errors
-     */
+    /** Compiles a policy and adds its expression errors to {@code errors}. */
     static ValidatingPolicy compile(ObjectNode json, FieldErrors errors) {
         var compiler = new CommonPolicyCompiler(json, errors);
         CommonPolicyParts policyParts = compiler.definition();

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class ValidatingPolicyEvaluator {
 
-    /** Upstream's limit, in characters. */
+    /** The maximum length of an audit annotation value in characters, as in upstream. */
     private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
     /**
@@ -33,9 +33,7 @@ final class ValidatingPolicyEvaluator {
     private final ValidatingPolicy policy;
     private final CelEvaluator celEvaluator;
 
-    /**
-     * @param values the values of the variables common to all policies
-     */
+    /** Creates an evaluator. {@code values} holds the CEL variables common to all policies. */
     ValidatingPolicyEvaluator(ValidatingPolicy policy, Map<String, Object> values) {
         this.policy = policy;
         this.celEvaluator = LazyPolicyVariables.computation(policy.policyParts(), values);

@@ -22,9 +22,7 @@ import java.util.Objects;
 record ValidationActionExecutor(
         AdmissionRequest request, AdmissionPolicyBinding binding, ArrayNode audited) {
 
-    /**
-     * @throws ApiException if the binding denies
-     */
+    /** Applies the binding's actions to a failure. Throws an ApiException for Deny. */
     void add(ValidationFailure validationFailure) {
         String source =
                 "ValidatingAdmissionPolicy '%s' with binding '%s'"

@@ -24,8 +24,8 @@ final class QuotaLedger {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaLedger.class);
 
     /**
-     * How long a charge can be refunded. The quota controller corrects usage only after a longer
-     * time, so a charge is never subtracted twice.
+     * How long after a charge it may still be refunded. The quota controller waits longer than this
+     * before it corrects usage, so a charge is never subtracted twice.
      */
     private static final Duration REFUND_WINDOW = Duration.ofSeconds(1);
 
@@ -41,19 +41,19 @@ final class QuotaLedger {
     }
 
     /**
-     * Checks a change that will not be applied.
+     * Checks a usage change against the stored quota without applying it.
      *
-     * @throws ApiException if the change is rejected against the latest state
+     * @throws ApiException if the quota does not allow the change
      */
     void dryRun(String key, QuotaUsageChange usageChange) {
         apply(quotas.read(key), usageChange);
     }
 
     /**
-     * Checks a change against the cached quota, and against the stored one if the cached one
-     * rejects it.
+     * Checks a usage change against the cached quota. A rejection is confirmed against the stored
+     * quota, because the cache may be stale.
      *
-     * @throws ApiException if the change is rejected against the latest state
+     * @throws ApiException if the quota does not allow the change
      */
     void check(String key, QuotaUsageChange usageChange) {
         StoredObject known = quotas.readCached(key);
@@ -75,10 +75,10 @@ final class QuotaLedger {
     }
 
     /**
-     * Applies a change.
+     * Charges a usage change to the stored quota.
      *
      * @return a reservation that refunds the charge
-     * @throws ApiException if the change is rejected against the latest state
+     * @throws ApiException if the quota does not allow the change
      */
     Reservation charge(String key, QuotaUsageChange usageChange) {
         Instant until = clock.instant().plus(REFUND_WINDOW);
@@ -113,8 +113,8 @@ final class QuotaLedger {
     }
 
     /**
-     * Subtracts a charge from the usage. Throws a conflict if the state predates the charge, so
-     * that the batcher retries with the latest state.
+     * Subtracts a charge from the usage. Throws a conflict if {@code quota} is too old to include
+     * the charge, so that the batcher retries with the latest version.
      */
     private static QuotaState reversed(QuotaState quota, ResourceAmounts charged) {
         if (!charged.exceeding(quota.used()).isEmpty()) {

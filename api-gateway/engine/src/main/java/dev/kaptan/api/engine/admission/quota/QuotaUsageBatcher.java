@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class QuotaUsageBatcher {
 
     /**
-     * Write attempts on conflicts, which come only from other gateways, each with one write at a
-     * time.
+     * The maximum number of write attempts. Conflicts come only from other gateways, which each
+     * write one batch at a time.
      */
     private static final int ATTEMPTS = 50;
 
@@ -59,10 +59,10 @@ final class QuotaUsageBatcher {
     }
 
     /**
-     * Submits a change and waits until it is stored.
+     * Submits a usage change and waits until it is stored.
      *
-     * @return the amounts that it added
-     * @throws ApiException if the change is rejected against the latest state
+     * @return the amounts that the change added
+     * @throws ApiException if the quota does not allow the change
      */
     ResourceAmounts submit(QuotaUsageChange usageChange) {
         var pendingCharge = new PendingCharge(usageChange, new CompletableFuture<>());
@@ -124,7 +124,8 @@ final class QuotaUsageBatcher {
      * The result of applying a batch to one state of the quota.
      *
      * @param quota the resulting state
-     * @param completions complete each caller's future with its added amounts or its rejection
+     * @param completions one task per change, which reports the added amounts or the rejection to
+     *     its caller
      */
     private record BatchResult(
             QuotaState before,

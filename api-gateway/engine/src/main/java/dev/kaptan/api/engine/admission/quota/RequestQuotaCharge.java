@@ -18,6 +18,8 @@ record RequestQuotaCharge(AdmissionRequest request, QuotaEvaluator evaluator, In
         implements QuotaUsageChange {
 
     /**
+     * Returns the quota with the request's usage added.
+     *
      * @throws ApiException Forbidden with upstream's message if the quota does not allow the
      *     request
      */

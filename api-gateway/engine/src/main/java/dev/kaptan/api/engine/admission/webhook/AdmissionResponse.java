@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * A webhook's response to an {@link AdmissionReviewRequest}.
  *
  * @param rejection null if the write is allowed
- * @param patch an RFC 6902 JSON Patch; a missing node if there are no changes
+ * @param patch an RFC 6902 JSON Patch; {@code MissingNode} if there are no changes
  * @param annotations audit annotations, with keys prefixed by the webhook's name
  */
 record AdmissionResponse(

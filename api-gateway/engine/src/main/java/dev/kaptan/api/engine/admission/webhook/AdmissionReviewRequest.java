@@ -23,9 +23,7 @@ record AdmissionReviewRequest(AdmissionWebhook hook, String uid, boolean mutatin
     private static final List<String> OMITTED_WHEN_EMPTY =
             List.of("subResource", "requestSubResource", "name", "namespace");
 
-    /**
-     * @param version the resource version to send to the webhook
-     */
+    /** Builds the review, with the objects converted to the API version of {@code version}. */
     static AdmissionReviewRequest of(
             AdmissionWebhook hook,
             String uid,

@@ -80,6 +80,8 @@ record AdmissionWebhook(
     }
 
     /**
+     * Parses one webhook of a configuration.
+     *
      * @throws IllegalArgumentException if a selector is invalid
      */
     private static AdmissionWebhook of(ObjectNode webhook, String id) {
@@ -118,7 +120,8 @@ record AdmissionWebhook(
     }
 
     /**
-     * Returns the resource version to send to the webhook, or null if the write does not match.
+     * Returns the resource in the API version to send to the webhook, or null if the write does not
+     * match.
      *
      * @throws ApiException Forbidden if a condition fails to evaluate and failures are not ignored
      */

@@ -31,13 +31,12 @@ public final class AdmissionWebhookInvoker {
 
     private static final int MAX_FAILING = 1000;
 
-    /**
-     * The IDs of webhooks that have failed open since their last successful call; some may have
-     * been deleted.
-     */
+    /** The IDs of webhooks whose last call failed open, so that each outage is logged once. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
     /**
+     * Creates an invoker.
+     *
      * @param random generates the UIDs of reviews
      * @param serving false during cluster bootstrap, so that an unavailable webhook cannot prevent
      *     startup
@@ -61,7 +60,7 @@ public final class AdmissionWebhookInvoker {
     /**
      * Builds the review request for a webhook.
      *
-     * @param version the resource version to send
+     * @param version the resource in the API version to send
      * @throws ApiException BadRequest if the write is a dry run and the webhook has side effects
      */
     AdmissionReviewRequest buildReview(
@@ -91,7 +90,8 @@ public final class AdmissionWebhookInvoker {
             failing.remove(hook.id());
             return admissionResponse;
         } catch (WebhookCallException e) {
-            // Clients control the request timeout, so it must not make a webhook fail open.
+            // A request timeout fails the request even if the webhook fails open. Otherwise a
+            // client could bypass the webhook by choosing a short timeout.
             if (Thread.currentThread().isInterrupted()) {
                 throw ApiException.timeout("request did not complete within requested timeout", 0);
             }

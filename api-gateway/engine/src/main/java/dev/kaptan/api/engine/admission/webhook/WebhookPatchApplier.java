@@ -20,7 +20,9 @@ final class WebhookPatchApplier {
     private WebhookPatchApplier() {}
 
     /**
-     * @param version the resource version that the patch refers to
+     * Applies a patch to the request's object.
+     *
+     * @param version the resource in the API version that the patch refers to
      * @return whether the object changed
      * @throws ApiException InternalError if the patch cannot be applied or the result is not a
      *     valid object of the kind
@@ -45,7 +47,7 @@ final class WebhookPatchApplier {
                 patched(before, patch, matchContext.kind(version)), matchContext, version);
     }
 
-    /** Patches connect options, which are not an object of the resource. */
+    /** Patches connect options, such as PodExecOptions, and returns whether they changed. */
     private static boolean change(ObjectNode options, JsonNode patch) {
         ObjectNode changed = patched(options, patch);
         boolean differs = !changed.equals(options);

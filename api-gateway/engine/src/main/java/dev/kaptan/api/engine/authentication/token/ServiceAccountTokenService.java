@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /** Signs ServiceAccount tokens and verifies them, including the objects that they are bound to. */
 public final class ServiceAccountTokenService implements TokenAuthenticator {
 
-    /** How long a token stays valid after its Pod's grace period ends, as upstream. */
+    /** How long a token stays valid after its Pod's grace period ends, as in upstream. */
     private static final Duration LEEWAY = Duration.ofSeconds(60);
 
     private static final int CACHE_SIZE = 1_000;
@@ -40,9 +40,7 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
     private final String issuer;
     private final Clock clock;
 
-    /**
-     * Verified claims by token hash, because a signature check costs more than many requests do.
-     */
+    /** A cache of verified claims by token hash, because signature checks are expensive. */
     private final Map<String, TokenClaims> verified = new ConcurrentHashMap<>();
 
     public ServiceAccountTokenService(

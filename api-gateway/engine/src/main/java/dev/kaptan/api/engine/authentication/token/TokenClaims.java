@@ -76,7 +76,7 @@ public record TokenClaims(
         }
     }
 
-    /** Returns null if the claims are not those of a ServiceAccount token. */
+    /** Parses a JWT's claims. Returns null if it is not a ServiceAccount token. */
     static @Nullable TokenClaims of(JWTClaimsSet jwt) {
         if (!(jwt.getClaim(PRIVATE_CLAIM) instanceof Map<?, ?> kubernetes)
                 || !(kubernetes.get("namespace") instanceof String namespace)

@@ -31,8 +31,8 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * The key pair that signs and verifies tokens. The key type determines the algorithm, never the
- * token's header.
+ * The key pair that signs and verifies tokens. The algorithm is chosen by the key type and never
+ * taken from the token's header.
  */
 public final class TokenKeys {
 
@@ -42,6 +42,8 @@ public final class TokenKeys {
     private final JWK jwk;
 
     /**
+     * Creates the key pair.
+     *
      * @throws IllegalArgumentException if the keys are neither EC P-256 nor RSA
      */
     public TokenKeys(PrivateKey signing, PublicKey verification) {

@@ -29,12 +29,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Serves {@link #PATH}. Users with access to the path may query their own access. Queries about
- * other users require permission to create SubjectAccessReviews. Candidate roles are shown only to
- * users who may list roles.
+ * Serves {@link #PATH}, which explains why a request is allowed or denied. Users with access to the
+ * path may query their own access. Queries about other users require permission to create
+ * SubjectAccessReviews. Roles that would allow the request are shown only to users who may list
+ * roles.
  *
- * <p>A POST also explains admission. That runs a dry run as the other user, and therefore requires
- * permission to impersonate them.
+ * <p>A POST also explains admission by making a dry run as the queried user. For another user, this
+ * requires permission to impersonate them.
  */
 public final class AccessExplainer {
 
@@ -68,7 +69,9 @@ public final class AccessExplainer {
     private final AdmissionExplainer admission;
 
     /**
-     * @param requests serves resource requests as for clients, but without authorization
+     * Creates an explainer.
+     *
+     * @param requests serves an API request without authorizing it
      */
     public AccessExplainer(
             Authorizer authorizer,
@@ -82,6 +85,8 @@ public final class AccessExplainer {
     }
 
     /**
+     * Answers an access query.
+     *
      * @throws ApiException BadRequest for an invalid query, Forbidden for an unauthorized query
      *     about another user
      */
@@ -128,9 +133,7 @@ public final class AccessExplainer {
                 Map.of("X-Content-Type-Options", "nosniff"));
     }
 
-    /**
-     * @param namespace of the roles; empty for ClusterRoles
-     */
+    /** Returns whether a user may list a namespace's Roles, or ClusterRoles if it is empty. */
     private boolean mayListRoles(User user, String namespace) {
         String plural = namespace.isEmpty() ? "clusterroles" : "roles";
         var listing =

@@ -54,9 +54,7 @@ record AccessExplanation(
         return query.user().groups().contains(User.MASTERS_GROUP);
     }
 
-    /**
-     * @param outcome null if admission was not run
-     */
+    /** Returns the explanation as JSON. {@code outcome} is null if admission was not run. */
     ObjectNode json(@Nullable AdmissionOutcome outcome) {
         ObjectNode json = Json.object().put("allowed", allowed);
         json.put("denied", denied).put("reason", reason);

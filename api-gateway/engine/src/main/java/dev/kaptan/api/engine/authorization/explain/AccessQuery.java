@@ -26,8 +26,8 @@ record AccessQuery(User user, RequestInfo request, @Nullable Kind kind) {
 
     /**
      * Reads the parameters {@code user}, {@code group}, {@code verb}, {@code resource}, {@code
-     * subresource}, {@code name}, {@code namespace} and {@code path}. Authorizers see no name for
-     * create requests.
+     * subresource}, {@code name}, {@code namespace} and {@code path}. The name is dropped for the
+     * create verb, because authorizers do not see it either.
      *
      * @throws ApiException BadRequest if a parameter is missing or invalid
      */

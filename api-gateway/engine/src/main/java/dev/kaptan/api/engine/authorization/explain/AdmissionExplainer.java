@@ -37,9 +37,7 @@ final class AdmissionExplainer {
     private final ResourceRegistry registry;
     private final Function<ApiRequest, ApiResponse> requests;
 
-    /**
-     * @param requests serves resource requests as for clients, but without authorization
-     */
+    /** Creates an explainer. {@code requests} serves an API request without authorizing it. */
     AdmissionExplainer(
             Authorizer authorizer,
             ResourceRegistry registry,
@@ -50,8 +48,8 @@ final class AdmissionExplainer {
     }
 
     /**
-     * Returns the outcome of the queried write, or null if it is not a write to an object or is not
-     * fully specified.
+     * Dry-runs the queried write and returns the outcome. Returns null if the kind is not stored,
+     * or if the query is not a write or lacks the name or manifest that the write needs.
      */
     @Nullable AdmissionOutcome explain(AdmissionQuery query, User requester) {
         Kind kind = query.kind();

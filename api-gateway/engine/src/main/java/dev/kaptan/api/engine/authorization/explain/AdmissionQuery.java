@@ -23,9 +23,7 @@ record AdmissionQuery(
         String name,
         @Nullable ObjectNode manifest) {
 
-    /**
-     * @throws ApiException BadRequest for names that would change the request path
-     */
+    /** Rejects a name or namespace that is not a valid path segment with BadRequest. */
     AdmissionQuery {
         for (String segment : new String[] {namespace, name}) {
             var wrong = NameValidation.pathSegment(segment);
@@ -36,8 +34,8 @@ record AdmissionQuery(
     }
 
     /**
-     * Returns null unless the query is a write to a whole object; that excludes subresources, paths
-     * and objects without their namespace.
+     * Converts an access query to an admission query. Returns null for subresources, non-resource
+     * paths, and namespaced kinds without a namespace.
      */
     static @Nullable AdmissionQuery of(
             AccessQuery query, String name, @Nullable SubmittedManifest manifest) {

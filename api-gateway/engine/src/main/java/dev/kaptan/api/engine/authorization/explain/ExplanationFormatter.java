@@ -18,9 +18,7 @@ final class ExplanationFormatter {
         this.explanation = explanation;
     }
 
-    /**
-     * @param outcome null if admission was not run
-     */
+    /** Formats an explanation. {@code outcome} is null if admission was not run. */
     static String of(AccessExplanation explanation, @Nullable AdmissionOutcome outcome) {
         var formatter = new ExplanationFormatter(explanation);
         AccessQuery query = explanation.query();

@@ -12,8 +12,8 @@ final class RoleMismatchExplainer {
     private RoleMismatchExplainer() {}
 
     /**
-     * Returns the one attribute that keeps a rule of the role from allowing the request, or an
-     * empty string if no rule is that close.
+     * Describes the single attribute that keeps one of the role's rules from allowing the request.
+     * Returns an empty string if no rule differs in only one attribute.
      */
     static String mismatch(GrantedRole role, RequestInfo request) {
         boolean here = role.namespace().isEmpty() || role.namespace().equals(request.namespace());

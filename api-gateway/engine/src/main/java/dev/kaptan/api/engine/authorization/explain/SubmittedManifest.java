@@ -68,7 +68,10 @@ record SubmittedManifest(ObjectNode object, Kind kind, String namespace) {
         return MetadataFields.name(object);
     }
 
-    /** Returns the request with query parameters that refer to this object. */
+    /**
+     * Returns a copy of the request whose resource, namespace and name parameters identify the
+     * manifest's object.
+     */
     ApiRequest completed(ApiRequest request) {
         var values = new HashMap<>(request.query().values());
         values.put("resource", List.of(kind.qualifiedResource()));

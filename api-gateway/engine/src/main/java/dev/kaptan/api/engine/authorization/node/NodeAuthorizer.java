@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Allows a kubelet to read what the Pods on its node use and to write the node's own objects (<a
- * href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>).
- * {@code NodeRestriction} checks the written content.
+ * Allows a kubelet to read the objects that its Pods use and to write its node's own objects (<a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/node/">node authorization</a>). The
+ * {@code NodeRestriction} admission plugin checks the content of those writes.
  */
 public final class NodeAuthorizer implements Authorizer {
 
@@ -26,8 +26,10 @@ public final class NodeAuthorizer implements Authorizer {
     private final Predicate<RequestInfo> general;
 
     /**
-     * @param general whether the static rules for all kubelets allow a request that no
-     *     resource-specific rule covers
+     * Creates the authorizer.
+     *
+     * @param general tests a request against the static rules for all kubelets; used when no
+     *     resource-specific rule applies
      */
     public NodeAuthorizer(ServedResources resources, Predicate<RequestInfo> general) {
         this.pods = new PodsOnNode(resources);
@@ -131,7 +133,8 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     /**
-     * Allows every ResourceSlice creation, because {@code NodeRestriction} checks the node name.
+     * Authorizes access to the node's own ResourceSlices. Every create is allowed here, because
+     * {@code NodeRestriction} checks the node name.
      */
     private Decision slice(String node, RequestInfo request) {
         if (!request.subresource().isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The names of the objects in its namespace that a Pod references. */
+/** The names of the objects that a Pod references in its own namespace. */
 public record PodReferences(
         Set<String> secrets,
         Set<String> configMaps,
@@ -44,7 +44,7 @@ public record PodReferences(
         return references;
     }
 
-    /** Adds the Pod's ResourceClaims. The names of generated ones appear only in its status. */
+    /** Adds the Pod's ResourceClaims, including generated ones, which only its status names. */
     private void addDeviceClaims(JsonNode spec, JsonNode status) {
         add(deviceClaims, spec.path("resourceClaims"), "resourceClaimName");
         add(deviceClaims, status.path("resourceClaimStatuses"), "resourceClaimName");

@@ -34,9 +34,7 @@ final class PodsOnNode {
         return any(node, namespace, pod -> uses(pod, predicate));
     }
 
-    /**
-     * @param predicate tests the namespace and name of a claim
-     */
+    /** Returns whether a Pod on the node uses a claim whose namespace and name match. */
     boolean anyUsesClaim(String node, BiPredicate<String, String> predicate) {
         return any(
                 node,
@@ -51,15 +49,15 @@ final class PodsOnNode {
                 });
     }
 
-    /** References in mirror Pods grant no access. */
+    /** Tests a Pod's references. Mirror Pods never match, so they grant no access. */
     private static boolean uses(ObjectNode pod, Predicate<PodReferences> predicate) {
         return !Json.at(pod, "metadata", "annotations").has(MIRROR)
                 && predicate.test(PodReferences.of(pod));
     }
 
     /**
-     * Falls back to a consistent read, because the Pod may have just been bound through another
-     * server.
+     * Returns whether a Pod on the node matches. If none in the cache does, it retries with a
+     * consistent read, because a Pod may have just been bound through another server.
      */
     private boolean any(String node, String namespace, Predicate<ObjectNode> predicate) {
         return any(pods.cache().any(), node, namespace, predicate)

@@ -27,7 +27,7 @@ final class VolumesOnNode {
         this.pods = pods;
     }
 
-    /** Whether a VolumeAttachment is for that node. */
+    /** Returns whether the named VolumeAttachment is for the node. */
     boolean attachedTo(String node, String attachment) {
         var stored =
                 attachment.isEmpty() ? null : attachments.read(attachments.key("", attachment));

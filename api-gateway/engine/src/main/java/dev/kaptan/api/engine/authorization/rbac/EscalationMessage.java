@@ -59,7 +59,7 @@ final class EscalationMessage {
                 .collect(Collectors.joining(" ", "[", "]"));
     }
 
-    /** Merges the verbs for each resource into one rule. */
+    /** Merges single-verb rules for the same resource into one rule. */
     private static List<PolicyRule> merged(List<PolicyRule> atoms) {
         var merged = new ArrayList<PolicyRule>();
         Map<RuleMergeKey, List<String>> verbs = new LinkedHashMap<>();

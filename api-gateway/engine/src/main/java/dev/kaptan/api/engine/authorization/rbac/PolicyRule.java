@@ -85,8 +85,8 @@ public record PolicyRule(
     }
 
     /**
-     * Splits the rule into atomic rules with one verb and either one group, resource and name, or
-     * one path.
+     * Splits the rule into atomic rules. Each has one verb, plus either one non-resource URL or one
+     * API group, resource and name.
      */
     List<PolicyRule> atoms() {
         var atoms = new ArrayList<PolicyRule>();

@@ -24,7 +24,7 @@ record RbacBinding(
      * A subject of a binding.
      *
      * @param kind {@code User}, {@code Group} or {@code ServiceAccount}
-     * @param namespace of service accounts; empty for others
+     * @param namespace the ServiceAccount's namespace; empty for other kinds
      */
     record RbacSubject(String kind, String namespace, String name) {
 

@@ -18,14 +18,15 @@ import java.util.List;
 /**
  * <a
  * href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Prevents
- * privilege escalation</a>: a user who writes a role needs its rules or the verb {@code escalate},
- * a user who binds one needs its rules or the verb {@code bind}.
+ * privilege escalation</a>. To write a role, a user must hold all its permissions or have the verb
+ * {@code escalate}. To bind a role, a user must hold all its permissions or have the verb {@code
+ * bind}.
  */
 public final class RbacEscalationAdmission implements AdmissionPlugin {
 
     /**
-     * Metadata fields exempt from the check, because the garbage collector changes them without
-     * holding the role's permissions.
+     * Metadata fields that can change without an escalation check, because the garbage collector
+     * updates them without holding the role's permissions.
      */
     private static final List<String> COLLECTOR_FIELDS =
             List.of("ownerReferences", "finalizers", "managedFields");
@@ -65,8 +66,8 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
     }
 
     /**
-     * Requires the {@code escalate} verb or all of the role's rules. This includes label changes,
-     * which can add the rules to an aggregated role.
+     * Requires the user to have the {@code escalate} verb or to hold all of the role's permissions.
+     * This also applies to label changes, which can aggregate the role into another.
      */
     private void checkRole(AdmissionRequest request, ObjectNode role) {
         String plural = request.resource().kind().plural();

@@ -29,7 +29,7 @@ final class RbacPolicyCache {
 
     /** Parses the objects of a resource, once per revision. */
     private static final class ParsedObjectCache<T> {
-        /** The value is null if the object cannot be parsed, in which case it grants nothing. */
+        /** A parsed role or binding. The value is null if parsing failed, which grants nothing. */
         private record ParsedRevision<T>(long revision, @Nullable T value) {}
 
         private final ServedResource resource;

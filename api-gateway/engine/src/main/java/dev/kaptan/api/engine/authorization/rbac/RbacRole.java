@@ -35,7 +35,10 @@ record RbacRole(
                 selectors(aggregation.path("clusterRoleSelectors")));
     }
 
-    /** An invalid selector selects nothing, so that one bad role cannot break authorization. */
+    /**
+     * Parses the aggregation selectors. Returns none if any is invalid, so that one bad role cannot
+     * break authorization.
+     */
     private static List<LabelSelector> selectors(JsonNode selectors) {
         var readable = new ArrayList<LabelSelector>();
         for (JsonNode selector : selectors) {

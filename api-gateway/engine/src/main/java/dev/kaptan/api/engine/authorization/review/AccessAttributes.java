@@ -21,9 +21,9 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
     /**
      * Validates and parses a review's spec.
      *
-     * @param kind the review's kind; only self reviews name no user
+     * @param kind the review's kind; all but self reviews must name a user or group
      * @param namespace the review's namespace; empty if it has none
-     * @throws ApiException with upstream's message, which omits the kind
+     * @throws ApiException Invalid, with upstream's message
      */
     static AccessAttributes of(ObjectNode spec, String kind, String namespace) {
         var errors = new FieldErrors();

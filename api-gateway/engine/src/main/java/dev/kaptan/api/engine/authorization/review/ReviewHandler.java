@@ -35,6 +35,8 @@ public final class ReviewHandler {
     private final TokenAuthenticator authenticator;
 
     /**
+     * Creates the handler.
+     *
      * @param roles the source of the rules in SelfSubjectRulesReviews
      */
     public ReviewHandler(

@@ -50,9 +50,7 @@ public final class SelectorAttributes {
         }
     }
 
-    /**
-     * Reviews do not support numeric comparisons, so a selector that uses one is omitted entirely.
-     */
+    /** Adds a label selector, unless it uses a numeric comparison, which reviews cannot express. */
     private static void add(ObjectNode attributes, LabelSelector selector) {
         boolean comparing =
                 selector.requirements().stream().anyMatch(each -> operator(each).isEmpty());

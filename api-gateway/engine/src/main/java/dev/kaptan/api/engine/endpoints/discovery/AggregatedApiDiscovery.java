@@ -26,7 +26,9 @@ final class AggregatedApiDiscovery {
     private final Map<String, OpenApiCache.HashedDocument> openApi = new HashMap<>();
 
     /**
-     * @param versions highest priority first
+     * Indexes the aggregated group versions.
+     *
+     * @param versions the group versions, highest priority first
      */
     AggregatedApiDiscovery(List<AggregatedGroupVersion> versions) {
         this.versions = versions;
@@ -59,9 +61,9 @@ final class AggregatedApiDiscovery {
     }
 
     /**
-     * Describes a version in an APIGroupDiscoveryList.
+     * Fills in the APIGroupDiscoveryList entry for a group version.
      *
-     * @return false if no extension server serves it
+     * @return false if no extension server serves the group version
      */
     boolean describe(ObjectNode node, String group, String version) {
         return versions.stream()
@@ -130,8 +132,8 @@ final class AggregatedApiDiscovery {
     }
 
     /**
-     * Updates the {@code /openapi/v3} index so that it lists only the aggregated group versions
-     * that published schemas.
+     * Adds the aggregated group versions to the {@code /openapi/v3} index, omitting those that have
+     * published no OpenAPI document.
      */
     void putInto(ObjectNode index) {
         ObjectNode paths = Json.ensureObject(index, "paths");
@@ -142,9 +144,10 @@ final class AggregatedApiDiscovery {
     }
 
     /**
-     * Returns the aggregated OpenAPI document at a path, or null if the path is local.
+     * Returns an extension server's OpenAPI document, or null if this server serves the path
+     * itself.
      *
-     * @throws ApiException NotFound if the extension server never provided one
+     * @throws ApiException NotFound if the extension server never provided a document
      */
     OpenApiCache.@Nullable HashedDocument openApi(String path) {
         OpenApiCache.HashedDocument document = openApi.get(path);

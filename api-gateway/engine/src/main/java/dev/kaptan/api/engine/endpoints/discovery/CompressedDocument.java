@@ -13,12 +13,12 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A large document that is kept as compressed fragments. All responses stream from the same
- * fragments: directly for gzip, otherwise inflated through a small buffer.
+ * A large document that is kept as compressed fragments, which all responses share. A gzip response
+ * streams the fragments as they are; other responses inflate them through a small buffer.
  */
 final class CompressedDocument implements Content {
 
-    /** RFC 1952 section 2.3: deflate, no flags, no time, an unknown operating system. */
+    /** The gzip header (RFC 1952, 2.3): deflate, no flags, no timestamp, unknown OS. */
     private static final byte[] GZIP_HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, (byte) 0xff};
 
     /** An empty final block, which ends the deflate stream. */
@@ -67,7 +67,7 @@ final class CompressedDocument implements Content {
         DeflatedFragment.inflate(fragments, out);
     }
 
-    /** Returns 0, because the fragments are owned by the cache. */
+    /** Returns 0, because the fragments are shared and use no memory per response. */
     @Override
     public long memory() {
         return 0;

@@ -12,7 +12,7 @@ import java.util.zip.Inflater;
  * Bytes compressed into deflate blocks (RFC 1951) that end on a byte boundary, refer to no earlier
  * data and are not final. Concatenated fragments therefore form one valid stream.
  *
- * @param length of the bytes before compression
+ * @param length the uncompressed length in bytes
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record DeflatedFragment(byte[] blocks, int length) {

@@ -27,9 +27,6 @@ final class DiscoveryDocuments {
     private final Kinds kinds;
     private final AggregatedApiDiscovery remote;
 
-    /**
-     * @param remote the group versions that extension servers serve
-     */
     DiscoveryDocuments(Kinds kinds, AggregatedApiDiscovery remote) {
         this.kinds = kinds;
         this.remote = remote;
@@ -138,7 +135,7 @@ final class DiscoveryDocuments {
         putStrings(node, "verbs", sub.verbs());
     }
 
-    /** {@code /api} or {@code /apis} as {@code apidiscovery.k8s.io} APIGroupDiscoveryList. */
+    /** Returns the aggregated discovery document for {@code /api} or {@code /apis}. */
     ObjectNode aggregated(String version, List<String> groups) {
         ObjectNode list = Json.object();
         list.put("kind", "APIGroupDiscoveryList")

@@ -25,6 +25,8 @@ public final class HealthCheckRunner {
     private volatile boolean stopping;
 
     /**
+     * Creates the runner.
+     *
      * @param unsyncedResources supplies the resources whose caches have not synced yet
      */
     public HealthCheckRunner(
@@ -36,11 +38,7 @@ public final class HealthCheckRunner {
         this.unsyncedResources = unsyncedResources;
     }
 
-    /**
-     * Runs the selected checks.
-     *
-     * @param selected selects checks by name
-     */
+    /** Runs the checks whose names match the predicate. */
     public List<HealthCheck> of(Predicate<String> selected) {
         var checks = new ArrayList<HealthCheck>();
         if (selected.test(PING)) {
@@ -51,7 +49,7 @@ public final class HealthCheckRunner {
         }
         String plugins = selected.test(KMS_PROVIDERS) ? values.pluginFailure() : null;
         if (plugins != null) {
-            // The endpoint is public, so the plugin's error message goes only to the log.
+            // Health endpoints are public, so the KMS plugin's error goes only to the log.
             checks.add(new HealthCheck(KMS_PROVIDERS, plugins.isEmpty() ? "" : "reason withheld"));
         }
         if (selected.test("informer-sync")) {
@@ -79,8 +77,9 @@ public final class HealthCheckRunner {
     }
 
     /**
-     * Ignores caches that wait for a KMS plugin: the plugin's check reports that, and other
-     * resources are still served.
+     * Returns an error that lists the unsynced caches, or an empty string. Caches that wait for a
+     * KMS plugin are ignored, because the KMS check reports that and other resources are still
+     * served.
      */
     private String cacheSyncFailure() {
         List<String> missing =

@@ -14,7 +14,7 @@ import java.util.Set;
 /** Serves {@code /healthz}, {@code /livez} and {@code /readyz} in upstream's text format. */
 final class HealthEndpoints {
 
-    /** The checks that a restart might fix. Upstream also includes the KMS plugins. */
+    /** The checks that {@code /livez} runs: those that a restart might fix. */
     private static final Set<String> LIVENESS_CHECKS =
             Set.of(HealthCheckRunner.PING, HealthCheckRunner.STORE);
 
@@ -28,6 +28,8 @@ final class HealthEndpoints {
     }
 
     /**
+     * Runs an endpoint's checks and returns the response.
+     *
      * @param endpoint {@code healthz}, {@code livez} or {@code readyz}
      * @param only the name of a single check; empty for all
      */

@@ -84,8 +84,8 @@ public final class NonResourceHandler {
         }
 
         /**
-         * Avoids {@code computeIfAbsent}, whose lock would block discovery while the documents are
-         * built.
+         * Returns the cached {@code /openapi/v3} index. Does not use {@code computeIfAbsent}, whose
+         * lock would block discovery while the OpenAPI documents are built.
          */
         OpenApiCache.HashedDocument v3Index() {
             var known = merged.get("openapi/v3");
@@ -126,6 +126,8 @@ public final class NonResourceHandler {
     private ApiDocuments apiDocuments;
 
     /**
+     * Creates the handler.
+     *
      * @param kinds supplies the currently served kinds
      * @param remote supplies the aggregated group versions; the same list until they change
      * @param serverAddress the host and port that {@code /api} advertises
@@ -143,7 +145,8 @@ public final class NonResourceHandler {
     }
 
     /**
-     * Synchronized, so that concurrent requests share one cache and each document is built once.
+     * Returns the documents for the currently served kinds. Synchronized, so that concurrent
+     * requests share one cache and each document is built once.
      */
     private synchronized ApiDocuments currentDocuments() {
         ApiDocuments known = apiDocuments;
@@ -157,6 +160,8 @@ public final class NonResourceHandler {
     }
 
     /**
+     * Serves a request for a non-resource path.
+     *
      * @throws ApiException NotFound if the path does not exist
      */
     public ApiResponse serve(ApiRequest request) {
@@ -243,7 +248,10 @@ public final class NonResourceHandler {
                 : v3(apiDocuments.v3(path), path, request.query().first("hash"));
     }
 
-    /** A document requested by its hash is immutable. A stale hash redirects to the current one. */
+    /**
+     * Serves an OpenAPI v3 document. A request with the current hash gets an immutable response,
+     * and one with a stale hash is redirected.
+     */
     private static ApiResponse v3(OpenApiCache.HashedDocument document, String path, String hash) {
         if (hash.isEmpty() || hash.equals(document.hash())) {
             return encoded(document, "application/json", hash.isEmpty() ? Map.of() : IMMUTABLE);

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 final class OpenApiCache {
 
-    /** A document and its hash, which is upper-case hex SHA-512 as upstream. */
+    /** A document and its hash, which is upper-case hex SHA-512 as in upstream. */
     record HashedDocument(Content content, String hash) {
         static HashedDocument of(byte[] bytes) {
             return new HashedDocument(Content.of(bytes), DocumentHashes.entityTag(bytes));
@@ -42,10 +42,7 @@ final class OpenApiCache {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /**
-     * Separate from the v3 builder, so that kubectl's small v3 requests never wait for the v2
-     * document.
-     */
+    /** Builds the large v2 document on its own thread, so that v3 requests never wait for it. */
     private static final Executor V2_BUILDER = builder("openapi-v2");
 
     private static final Executor V3_BUILDER = builder("openapi-v3");
@@ -111,6 +108,8 @@ final class OpenApiCache {
     }
 
     /**
+     * Returns the OpenAPI v3 document of a group version.
+     *
      * @throws ApiException NotFound if the path does not exist
      */
     HashedDocument v3(String path) {

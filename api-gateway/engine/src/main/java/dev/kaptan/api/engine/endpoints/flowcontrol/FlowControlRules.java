@@ -59,10 +59,11 @@ public final class FlowControlRules {
     }
 
     /**
-     * Classifies a request by the first matching schema. A schema whose priority level does not
+     * Classifies a request by the first matching FlowSchema. A schema whose priority level does not
      * exist matches nothing.
      *
-     * @return null if no schema matches, which upstream's mandatory {@code catch-all} prevents
+     * @return null if no schema matches, which the mandatory {@code catch-all} schema normally
+     *     prevents
      */
     public @Nullable RequestClassification classify(User user, RequestInfo request) {
         for (SchemaWithLevel entry : schemas) {

@@ -54,7 +54,10 @@ record FlowSchema(
     record PolicyRules(
             List<FlowSubject> subjects, List<ResourceRule> resources, List<NonResourceRule> paths) {
 
-        /** Runs for every request and schema, so it uses loops; streams would dominate the cost. */
+        /**
+         * Returns whether the rules match. Uses loops instead of streams, because it runs for every
+         * request and FlowSchema.
+         */
         boolean matches(User user, RequestInfo request) {
             return matchesSubject(user)
                     && (request.resourceRequest() ? hasResource(request) : hasPath(request));

@@ -45,8 +45,8 @@ public record PriorityLevel(String name, String uid, @Nullable ConcurrencyLimits
     public record QueuingConfig(int queues, int handSize, int queueLength) {
 
         /**
-         * The API allows ten million, but more queues than this only cost memory without isolating
-         * flows better.
+         * The maximum number of queues. The API allows ten million, but more queues would only cost
+         * memory without isolating flows better.
          */
         private static final int MAX_QUEUES = 10_000;
 

@@ -40,7 +40,10 @@ record InjectedError(String method, String path, int code) {
                 new Status(Status.FAILURE, "error injected by the test", reason(), null, code));
     }
 
-    /** Upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">reasons</a>. */
+    /**
+     * Returns upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">Status
+     * reason</a> for the code.
+     */
     private String reason() {
         return switch (code) {
             case 400 -> "BadRequest";

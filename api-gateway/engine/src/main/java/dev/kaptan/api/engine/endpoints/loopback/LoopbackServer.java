@@ -51,16 +51,16 @@ public final class LoopbackServer implements AutoCloseable {
     private static final String COMPONENT_USER_AGENT_PREFIX = "kaptan-components/";
 
     /**
-     * All informers connect simultaneously, and a connection that overflows the backlog is retried
-     * only after a second.
+     * The TCP backlog. It is large, because all informers connect at once, and a dropped connection
+     * attempt is retried only after a second.
      */
     private static final int BACKLOG = 1024;
 
     private static final String ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts";
 
     /**
-     * The default ServiceAccount. Token mounting is off, because Pods would wait for the root CA
-     * ConfigMap that a controller writes.
+     * The default ServiceAccount. It mounts no token, because Pods would otherwise wait for the
+     * root CA ConfigMap, which only a controller creates.
      */
     private static final String ACCOUNT =
             "{\"metadata\":{\"name\":\"default\"},\"automountServiceAccountToken\":false}";
@@ -128,8 +128,8 @@ public final class LoopbackServer implements AutoCloseable {
         this.rbac = rbac;
         this.proxiedHandler = proxiedHandler;
         store = new InMemoryKeyValueStore(clock);
-        // Generates the keys while the kinds load; each takes a tenth of a JVM's first cluster
-        // startup.
+        // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
+        // the first cluster's startup time in a JVM.
         var keys = CompletableFuture.supplyAsync(LoopbackServer::keys);
         BuiltInKinds.kinds();
         engine = ApiServer.start(config(clock, keys.join()));
@@ -191,7 +191,8 @@ public final class LoopbackServer implements AutoCloseable {
     }
 
     /**
-     * Fails the next request with this method, except requests from kaptan-junit's components.
+     * Fails the next matching request with the given status code. Requests from kaptan-junit's own
+     * cluster components are not affected.
      *
      * @param path the suffix of the request's path; empty for any
      */
@@ -234,8 +235,8 @@ public final class LoopbackServer implements AutoCloseable {
 
     private void handle(LoopbackExchange call) throws IOException, InterruptedException {
         if (call.isWebSocketUpgrade()) {
-            // The JDK's server cannot upgrade connections. A 503 makes fabric8 watch over plain
-            // HTTP.
+            // The JDK's server cannot upgrade connections. The 503 makes the fabric8 client fall
+            // back to watching over plain HTTP.
             throw ApiException.serviceUnavailable("this port does not support WebSocket");
         }
         var injectedError =

@@ -14,8 +14,8 @@ public interface ProxiedRequestHandler {
     /**
      * Returns the target server's response.
      *
-     * @param request any response type except {@link ApiResponse.Document} and {@link
-     *     ApiResponse.Watch}
+     * @param request the engine's description of the target: any type except {@link
+     *     ApiResponse.Document} and {@link ApiResponse.Watch}
      * @throws ApiException if there is no such server
      */
     ApiResponse.Document handle(ApiResponse request, String method);

@@ -34,7 +34,7 @@ record CachedJsonListContent(byte[] head, List<CachedObject> objects, long lengt
         return new CachedJsonListContent(head, objects, empty.length + bytes + commas);
     }
 
-    /** Excludes the objects, which the cache owns. */
+    /** Returns the size of the list header only, because the objects belong to the cache. */
     @Override
     public long memory() {
         return head.length;

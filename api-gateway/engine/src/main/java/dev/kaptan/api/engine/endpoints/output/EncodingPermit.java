@@ -6,15 +6,15 @@ import java.util.concurrent.TimeUnit;
 /**
  * A time-sliced permit to encode a large response.
  *
- * <p>Requests run on virtual threads, which share one carrier per CPU and are not preempted. With
- * as many large responses as CPUs, all other clients would stall. There are therefore fewer permits
- * than CPUs, and holders take turns.
+ * <p>Requests run on virtual threads, which share one carrier thread per CPU and are not preempted.
+ * With as many large responses as CPUs, all other clients would stall. There are therefore fewer
+ * permits than CPUs, and holders take turns.
  */
 final class EncodingPermit implements AutoCloseable {
 
     private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Fair, so that the longest waiter is next. */
+    /** The encoding permits: one fewer than CPUs, handed out in order of arrival. */
     private static final Semaphore PERMITS =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), true);
 

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Base class for list responses whose items differ from the cached bytes. They are encoded on first
- * use, item by item, so memory can be accounted in advance and only one object is parsed at a time.
+ * Base class for list responses whose items must be converted from the cached JSON. Encoding is
+ * deferred until first use, so that memory can be reserved beforehand. Only one object is parsed at
+ * a time.
  */
 abstract class LazyListContent implements Content {
 

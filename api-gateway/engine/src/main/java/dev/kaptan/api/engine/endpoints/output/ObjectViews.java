@@ -25,7 +25,7 @@ final class ObjectViews {
         return partial;
     }
 
-    /** A table of objects, one row each. */
+    /** Returns a Table with one row per object. */
     static ObjectNode table(
             Kind kind,
             ObjectNode metadata,
@@ -38,7 +38,7 @@ final class ObjectViews {
         return table;
     }
 
-    /** Returns a table whose last field is the empty rows array. */
+    /** Returns a Table with an empty {@code rows} array as its last field. */
     static ObjectNode emptyTable(Kind kind, ObjectNode metadata) {
         ObjectNode table = Json.object();
         table.put("kind", "Table").put("apiVersion", API_VERSION);

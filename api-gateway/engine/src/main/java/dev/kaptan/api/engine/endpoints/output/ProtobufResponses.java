@@ -21,9 +21,7 @@ final class ProtobufResponses {
 
     private ProtobufResponses() {}
 
-    /**
-     * Returns the protobuf encoding for a kind. Custom resources support only the metadata view.
-     */
+    /** Returns the protobuf encoder for a kind. Custom resources support only the metadata view. */
     static ProtobufEncoder form(Kind kind, View view) {
         return view == View.METADATA
                 ? ProtobufEncoder.METADATA
@@ -63,8 +61,8 @@ final class ProtobufResponses {
     }
 
     /**
-     * A protobuf list whose items are encoded from their stored bytes. The total length precedes
-     * the first item.
+     * A protobuf list response. Its items are encoded up front from their stored bytes, because the
+     * total length precedes the first item.
      */
     static final class ProtobufListContent extends LazyListContent {
 

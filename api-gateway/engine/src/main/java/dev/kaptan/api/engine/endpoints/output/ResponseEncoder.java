@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Encodes objects, lists and trees in the negotiated format. */
+/** Encodes objects, lists and other JSON documents in the negotiated format. */
 public final class ResponseEncoder {
 
     private final Clock clock;
@@ -71,7 +71,7 @@ public final class ResponseEncoder {
         return kept;
     }
 
-    /** Encodes a document to which no view applies. */
+    /** Encodes a JSON document as it is, without converting it to a table or metadata view. */
     public static Document tree(
             int code, JsonNode tree, OutputFormat format, List<String> warnings) {
         byte[] bytes =
@@ -122,7 +122,7 @@ public final class ResponseEncoder {
         return tree(200, list, format, List.of());
     }
 
-    /** Returns a list whose last field is the empty items array. */
+    /** Returns a list object with an empty items array as its last field. */
     private static ObjectNode emptyList(Kind kind, ObjectNode metadata, View view) {
         return switch (view) {
             case OBJECT -> list(kind.listKind(), kind.apiVersion(), metadata);

@@ -25,8 +25,10 @@ final class TranscodedListContent extends LazyListContent {
     private final Syntax syntax;
 
     /**
-     * @param shell the list without items, whose last field is the empty items array
-     * @param objects at least one
+     * Creates the response.
+     *
+     * @param shell the list object, with an empty items array as its last field
+     * @param objects the objects to list; at least one
      * @param item converts an object to its list item
      */
     TranscodedListContent(
@@ -70,7 +72,7 @@ final class TranscodedListContent extends LazyListContent {
         return (new String(kept, UTF_8) + instead).getBytes(UTF_8);
     }
 
-    /** Indents a block mapping by two columns to make it an item of a block sequence. */
+    /** Indents a YAML mapping by two columns to make it an item of a YAML sequence. */
     private static byte[] sequenceItem(byte[] mapping) {
         String text = new String(mapping, UTF_8);
         return ("- " + text.replaceAll("\n(?=[^\n])", "\n  ")).getBytes(UTF_8);

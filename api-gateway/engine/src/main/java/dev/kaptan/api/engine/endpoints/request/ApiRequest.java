@@ -3,7 +3,7 @@ package dev.kaptan.api.engine.endpoints.request;
 import dev.kaptan.api.engine.authentication.User;
 
 /**
- * One request to the API server, after authentication. Nothing in it but {@code user} is trusted.
+ * One request to the API server, after authentication. Only {@code user} is trusted.
  *
  * @param method the HTTP method, upper-case
  * @param query decoded query parameters

@@ -48,7 +48,7 @@ public sealed interface ApiResponse {
      */
     record Watch(String contentType, Frames frames) implements ApiResponse {
 
-        /** Whether frames are text. */
+        /** Returns whether the watch events are JSON text rather than binary. */
         public boolean text() {
             return contentType.startsWith("application/json");
         }
@@ -74,7 +74,7 @@ public sealed interface ApiResponse {
      * @param nodeName the name that a kubelet's certificate must contain; null for other servers,
      *     whose identity is not verified
      * @param prefix the encoded prefix that is stripped from the client's path
-     * @param path the encoded path on that server; empty if the client's path ended before it
+     * @param path the encoded path on that server; empty if the client's path ends with the prefix
      */
     record Proxy(
             boolean tls,

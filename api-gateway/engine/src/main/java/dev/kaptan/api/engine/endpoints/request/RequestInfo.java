@@ -85,7 +85,7 @@ public record RequestInfo(
                 labels);
     }
 
-    /** The same request with another verb, for authorization. */
+    /** Returns a copy with another verb, for an additional authorization check. */
     public RequestInfo withVerb(String other) {
         return with(other, path);
     }
@@ -110,7 +110,7 @@ public record RequestInfo(
                 labelSelector);
     }
 
-    /** Whether the request only concerns objects with this value in the field. */
+    /** Returns whether the request's field selector requires the field to have this value. */
     public boolean selects(String field, String value) {
         return Arrays.stream(fieldSelector.split(",", -1))
                 .map(String::strip)

@@ -20,6 +20,8 @@ public final class RequestInfoFactory {
     private RequestInfoFactory() {}
 
     /**
+     * Derives the request attributes from the method, path and query.
+     *
      * @param method the HTTP method, upper-case
      * @param path the decoded path, without the query
      */
@@ -98,8 +100,8 @@ public final class RequestInfoFactory {
     }
 
     /**
-     * Returns the name that a list or watch selects with {@code fieldSelector=metadata.name=x}.
-     * Rules with {@code resourceNames} allow such requests.
+     * Returns the name that a list or watch selects with {@code fieldSelector=metadata.name=x}, so
+     * that RBAC rules with {@code resourceNames} can allow the request.
      */
     private static String nameSelected(QueryParameters query) {
         String selector = query.first("fieldSelector");

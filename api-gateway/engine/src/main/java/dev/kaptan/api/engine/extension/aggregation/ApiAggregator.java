@@ -142,7 +142,7 @@ public final class ApiAggregator implements AutoCloseable {
         publishVersions();
     }
 
-    /** Marks APIServices without a Service as served locally. */
+    /** Sets the Available condition on APIServices that this server serves itself. */
     private void reportLocal() {
         for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
             ObjectNode apiService = object.tree();

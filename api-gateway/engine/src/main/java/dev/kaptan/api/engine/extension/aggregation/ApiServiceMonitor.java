@@ -37,8 +37,10 @@ final class ApiServiceMonitor implements AutoCloseable {
     private int failures;
 
     /**
-     * @param report writes the condition {@code Available}
-     * @param changed is called when {@link #version} has changed
+     * Creates a monitor.
+     *
+     * @param report writes the APIService's {@code Available} condition
+     * @param changed called when the result of {@link #version} has changed
      */
     ApiServiceMonitor(
             RemoteApiServiceSpec api,

@@ -18,7 +18,7 @@ import java.time.Duration;
  */
 final class ExtensionDiscoveryCheck {
 
-    /** The same timeout as upstream. */
+    /** The timeout for the availability check, as in upstream. */
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration OPENAPI_TIMEOUT = Duration.ofSeconds(30);
@@ -58,8 +58,8 @@ final class ExtensionDiscoveryCheck {
     }
 
     /**
-     * As upstream, any successful response passes the check. A body that is not a list yields no
-     * resources.
+     * Parses an APIResourceList. An invalid body yields an empty list, because upstream counts any
+     * successful response as available.
      */
     private static ObjectNode list(ExtensionResponse extensionResponse) {
         try {

@@ -14,9 +14,7 @@ public final class LocalApiServices {
 
     static final String MANAGED = "kube-aggregator.kubernetes.io/automanaged";
 
-    /**
-     * The value of {@link #MANAGED} for group versions that are added and removed with their CRDs.
-     */
+    /** The {@link #MANAGED} label value for APIServices that are added and removed with CRDs. */
     static final String WHILE_SERVED = "true";
 
     private static final String GROUP = "apiregistration.k8s.io";
@@ -97,8 +95,8 @@ public final class LocalApiServices {
     }
 
     /**
-     * Returns whether a group version comes from CRDs. The metrics API does not: it stores nothing,
-     * and metrics-server registers its own APIService.
+     * Returns whether a group version's resources come from CRDs. This excludes the metrics API,
+     * which stores nothing and whose APIService is registered by metrics-server.
      */
     private static boolean isCustom(List<Kind> resources) {
         return resources.stream().noneMatch(kind -> kind.isTyped() || kind.storagePath().isEmpty());

@@ -15,7 +15,7 @@ import java.util.Base64;
  *
  * @param name the APIService name
  * @param caBundle the PEM CA bundle for the server's certificate; empty for the host's trust store
- * @param insecureSkipTlsVerify {@code insecureSkipTLSVerify}
+ * @param insecureSkipTlsVerify whether to skip certificate verification
  */
 record RemoteApiServiceSpec(
         String name,
@@ -31,7 +31,7 @@ record RemoteApiServiceSpec(
 
     private static final int HTTPS = 443;
 
-    /** Returns null for a local APIService, which the core group always is. */
+    /** Parses an APIService. Returns null if it has no Service or is for the core group. */
     static @Nullable RemoteApiServiceSpec of(JsonNode apiService) {
         JsonNode spec = apiService.path("spec");
         JsonNode service = spec.path("service");

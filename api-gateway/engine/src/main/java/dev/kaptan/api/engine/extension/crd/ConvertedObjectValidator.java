@@ -19,6 +19,8 @@ final class ConvertedObjectValidator {
     private ConvertedObjectValidator() {}
 
     /**
+     * Returns the converted object with the original's protected metadata restored.
+     *
      * @param original must not be modified
      * @throws WebhookCallException if the result is a different object or has the wrong version
      */

@@ -42,7 +42,7 @@ public final class CrdController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CrdController.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** Attempts to load the CRDs at startup. Each waits a few seconds for the watch cache. */
+    /** How often to try loading the CRDs at startup. Each try waits a few seconds. */
     private static final int START_ATTEMPTS = 20;
 
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
@@ -70,7 +70,7 @@ public final class CrdController implements AutoCloseable {
     private final Clock clock;
     private Map<String, ObservedCrd> known = new HashMap<>();
 
-    /** The groups with unreconciled changes. CRDs in other groups need no sync. */
+    /** The API groups whose CRDs have changed since the last successful reconciliation. */
     private final Set<String> dirtyGroups = new HashSet<>();
 
     private List<Kind> kinds = List.of();
@@ -99,6 +99,8 @@ public final class CrdController implements AutoCloseable {
     }
 
     /**
+     * Creates the controller.
+     *
      * @param registry a registry that serves CustomResourceDefinitions
      * @param rules compiles {@code x-kubernetes-validations}
      */
@@ -133,7 +135,7 @@ public final class CrdController implements AutoCloseable {
         syncLoop.start();
     }
 
-    /** Retries, because loading many large CRDs can exceed the request timeout. */
+    /** Returns the CRDs at startup. Retries, because loading many large CRDs can time out. */
     private CacheSnapshot initialSnapshot() {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -149,10 +151,9 @@ public final class CrdController implements AutoCloseable {
 
     /**
      * Waits until this server serves the stored revision of a CRD; returns immediately if the CRD
-     * does not exist. Another server of the same store may have reported it as Established already
-     * (ADR 44).
+     * does not exist. Another API server may have reported the CRD as Established already (ADR 44).
      *
-     * @param name of the CRD, such as {@code crontabs.example.com}
+     * @param name the name of the CRD, such as {@code crontabs.example.com}
      * @throws ApiException Timeout if the server does not catch up within ten seconds
      * @throws StoreException if the store is unavailable
      */
@@ -215,8 +216,8 @@ public final class CrdController implements AutoCloseable {
     /**
      * Resolves names, serves the CRDs that have accepted names, and updates their status.
      *
-     * @param state must include earlier status writes; without its accepted names, an already
-     *     served kind would be removed
+     * @param state the cached CRDs, including this controller's earlier status writes; a CRD that
+     *     still lacks its accepted names would stop being served
      * @return false if a retry is needed
      */
     private boolean reconcile(CacheSnapshot state) {
@@ -245,8 +246,8 @@ public final class CrdController implements AutoCloseable {
     }
 
     /**
-     * Writes each status that the plan changes; returns false if a retry is needed. A change
-     * affects only its own group, since names conflict only within a group.
+     * Writes the status that {@code plan} computes for each CRD, if it differs. Skips unchanged API
+     * groups, because names conflict only within a group. Returns false if a retry is needed.
      */
     private boolean writeAll(List<Crd> all, Function<Crd, ObjectNode> plan) {
         boolean settled = true;
@@ -259,7 +260,7 @@ public final class CrdController implements AutoCloseable {
         return settled;
     }
 
-    /** Writes a status and stores the result in the list; returns false if a retry is needed. */
+    /** Writes one CRD's status and updates {@code all}. Returns false if a retry is needed. */
     private boolean write(List<Crd> all, int index, Function<Crd, ObjectNode> change) {
         Crd crd = all.get(index);
         try {

@@ -144,7 +144,7 @@ final class CrdFinalizer implements AutoCloseable {
         return left.isEmpty();
     }
 
-    /** Returns the resource of any served version; a CRD may have none. */
+    /** Returns the CRD's resource in any served version, or empty if no version is served. */
     private Optional<ServedResource> served(Crd crd) {
         ServedResources served = registry.current();
         return served.kinds().versions(crd.group()).stream()

@@ -73,8 +73,8 @@ final class CrdKindCache {
     }
 
     /**
-     * Claims the kind's name. Returns false if it is taken or, as upstream, if its group version is
-     * built in.
+     * Adds the kind to {@code taken}. Returns false if it is already there or its group version is
+     * built in, which upstream does not serve from CRDs either.
      */
     private static boolean isFree(Kind kind, Set<List<String>> taken) {
         return !BuiltInKinds.kinds().versions(kind.group()).contains(kind.version())

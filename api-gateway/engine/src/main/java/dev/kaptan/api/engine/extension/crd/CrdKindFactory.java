@@ -38,9 +38,6 @@ final class CrdKindFactory {
     private final Function<ObjectNode, CustomResourceSchema> schemas;
     private final Function<Crd, CustomResourceConverter> conversions;
 
-    /**
-     * @param schemas compiles an {@code openAPIV3Schema}
-     */
     CrdKindFactory(
             Function<ObjectNode, CustomResourceSchema> schemas,
             Function<Crd, CustomResourceConverter> conversions) {
@@ -172,7 +169,7 @@ final class CrdKindFactory {
         return all;
     }
 
-    /** A simple JSONPath such as {@code .spec.replicas} without its first dot. */
+    /** Returns a simple JSONPath field, such as {@code .spec.replicas}, without the first dot. */
     private static String path(ObjectNode json, String field) {
         String path = json.path(field).asString("");
         return path.startsWith(".") ? path.substring(1) : path;

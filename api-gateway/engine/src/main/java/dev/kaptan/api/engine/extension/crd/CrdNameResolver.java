@@ -27,9 +27,7 @@ final class CrdNameResolver {
             new JsonStatusCondition(
                     JsonStatusCondition.NAMES_ACCEPTED, true, "NoConflicts", "no conflicts found");
 
-    /**
-     * @param others other CRDs; only those in the same group are considered
-     */
+    /** Creates a resolver that checks {@code crd} against the other CRDs in its group. */
     CrdNameResolver(Crd crd, Collection<Crd> others) {
         this.desired = crd.spec().path("names");
         this.accepted =

@@ -26,10 +26,7 @@ final class CrdOpenApiSchemas {
     private final String plural;
     private final byte[] schema;
 
-    /**
-     * @param names the CRD's accepted names
-     * @param schema {@code openAPIV3Schema}
-     */
+    /** Creates the definitions from a CRD's accepted names and {@code openAPIV3Schema}. */
     CrdOpenApiSchemas(String group, String version, ObjectNode names, ObjectNode schema) {
         this.group = group;
         this.version = version;
@@ -39,19 +36,22 @@ final class CrdOpenApiSchemas {
         this.schema = Json.bytes(schema);
     }
 
-    /** {@code com.example.stable.v1.CronTab} for the group {@code stable.example.com}. */
+    /**
+     * Returns the definition's name, such as {@code com.example.stable.v1.CronTab} for the group
+     * {@code stable.example.com}.
+     */
     String name() {
         List<String> parts = Arrays.asList(group.split("\\."));
         Collections.reverse(parts);
         return String.join(".", parts) + "." + version + "." + kind;
     }
 
-    /** Returns both definitions by name, rebuilt on each call. */
+    /** Builds the OpenAPI definitions of the object and its list, keyed by name. */
     Map<String, ObjectNode> all() {
         return Map.of(name(), object(), name() + "List", list());
     }
 
-    /** The definition of the kind's objects. */
+    /** Returns the OpenAPI definition of a single object. */
     ObjectNode object() {
         ObjectNode definition = Json.parseObject(schema);
         JsonNode declared = definition.path("properties");
@@ -87,7 +87,7 @@ final class CrdOpenApiSchemas {
         return definition;
     }
 
-    /** Uses the standard descriptions of {@code apiVersion} and {@code kind}. */
+    /** Adds the standard {@code apiVersion} and {@code kind} properties. */
     private static void describeType(ObjectNode properties) {
         var known = OpenApiDefinitions.openApi("io.k8s.api.core.v1.ConfigMap").path("properties");
         properties.set("apiVersion", known.path("apiVersion"));

@@ -36,7 +36,7 @@ final class CrdPrinterColumns {
 
     private CrdPrinterColumns() {}
 
-    /** As upstream, only the name is shown if any column has an invalid path. */
+    /** Returns a version's columns. As in upstream, any invalid path leaves only the name. */
     static List<PrinterColumn> of(ObjectNode version) {
         List<ObjectNode> additional = Json.objectsAt(version, "additionalPrinterColumns");
         if (additional.isEmpty()) {

@@ -25,8 +25,8 @@ final class CrdStatusCalculator {
     private CrdStatusCalculator() {}
 
     /**
-     * Returns the CRD with its names resolved. It becomes Established in a second step, once its
-     * objects are served.
+     * Returns the CRD with its accepted names and related conditions. {@link #withServingCondition}
+     * marks it Established later, once its objects are served.
      */
     static ObjectNode withAcceptedNames(Crd crd, Collection<Crd> others, Instant now) {
         JsonStatusCondition approval = approval(crd);
@@ -62,7 +62,7 @@ final class CrdStatusCalculator {
 
     /**
      * Returns the CRD with the Established condition, or with NonStructuralSchema if it cannot be
-     * served; the same tree if nothing changes.
+     * served. Returns the same instance if nothing changes.
      *
      * @param failure why the CRD cannot be served; empty if it can
      */

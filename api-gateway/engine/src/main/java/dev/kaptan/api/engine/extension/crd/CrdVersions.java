@@ -27,9 +27,7 @@ record CrdVersions(
         rules = Map.copyOf(rules);
     }
 
-    /**
-     * @param apiVersion a version that the CRD defines
-     */
+    /** Returns the schema of a version, which the CRD must define. */
     CustomResourceSchema rulesOf(String apiVersion) {
         return Objects.requireNonNull(rules.get(apiVersion), apiVersion);
     }

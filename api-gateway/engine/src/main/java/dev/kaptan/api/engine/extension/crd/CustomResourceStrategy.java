@@ -30,6 +30,8 @@ final class CustomResourceStrategy implements KindStrategy {
     private final CrdOpenApiSchemas definitions;
 
     /**
+     * Creates the strategy.
+     *
      * @param hasStatus whether the status subresource is enabled
      * @param deprecation the deprecation warning; empty if the version is not deprecated
      * @param definitions the definitions for OpenAPI documents
@@ -81,7 +83,10 @@ final class CustomResourceStrategy implements KindStrategy {
         KindStrategySupport.initGeneration(object);
     }
 
-    /** Any change outside the metadata increments the generation. */
+    /**
+     * Keeps the old status if it is a subresource, and increments the generation on any change
+     * outside the metadata.
+     */
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (hasStatus) {
@@ -100,7 +105,7 @@ final class CustomResourceStrategy implements KindStrategy {
         return rest;
     }
 
-    /** Only the status and managedFields may change. */
+    /** Discards all changes except those to the status and managedFields. */
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         JsonNode status = object.get("status");

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Upstream's priority of versions: stable ones first, then beta and alpha, each with the highest
- * number first; other names last, in alphabetical order.
+ * Orders API versions by upstream's priority: stable, then beta, then alpha, each with the highest
+ * number first. Other names come last, in alphabetical order.
  */
 final class KubeVersionComparator implements Comparator<String> {
 

@@ -16,6 +16,8 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
     private final Predicate<String> terminating;
 
     /**
+     * Creates the plugin.
+     *
      * @param terminating tests whether the CRD with a name such as {@code widgets.example.com} is
      *     being deleted
      */

@@ -26,6 +26,8 @@ public final class VirtualKindFactory {
     private VirtualKindFactory() {}
 
     /**
+     * Creates a kind whose objects are not stored.
+     *
      * @param names the names in CustomResourceDefinition format
      * @param schema the object schema, without metadata
      */

@@ -5,9 +5,7 @@ public final class WebhookCallException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param message the message for the client whose request needs the webhook
-     */
+    /** Creates an exception whose message is shown to the API client. */
     public WebhookCallException(String message) {
         super(message, null, false, false);
     }

@@ -25,7 +25,7 @@ import java.util.Map;
  */
 public final class WebhookClient implements WebhookCaller, AutoCloseable {
 
-    /** The system's message for EPIPE, for which the JDK has no exception type. */
+    /** The OS error message for EPIPE, for which the JDK has no exception type. */
     private static final String BROKEN_PIPE = "Broken pipe";
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -41,14 +41,12 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     private final Map<ClientKey, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
     private final EnvironmentProxySelector proxies;
 
-    /** Uses the proxy settings of this process. */
+    /** Creates a client that uses the HTTP proxy settings of this process. */
     public WebhookClient() {
         this(EnvironmentProxySelector.FROM_PROCESS_ENV);
     }
 
-    /**
-     * @param proxies the proxy settings for webhooks that are not Services
-     */
+    /** Creates a client that uses the given proxies for webhooks that are not Services. */
     public WebhookClient(EnvironmentProxySelector proxies) {
         this.proxies = proxies;
     }
@@ -76,8 +74,8 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
     }
 
     /**
-     * Retries on a new connection if the server closes a kept-alive one just as it is reused, like
-     * upstream's client. The JDK's client does this only for GET.
+     * Sends a request, and retries once if the server closed the reused keep-alive connection, as
+     * upstream does. The JDK's client retries only GET requests.
      */
     private static HttpResponse<byte[]> send(
             HttpClient client, HttpRequest request, Duration timeout)

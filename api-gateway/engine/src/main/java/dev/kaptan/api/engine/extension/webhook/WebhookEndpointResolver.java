@@ -35,7 +35,9 @@ public final class WebhookEndpointResolver {
     }
 
     /**
-     * @param clientConfig with {@code url} or {@code service}
+     * Returns the endpoint to call.
+     *
+     * @param clientConfig the webhook's {@code clientConfig}, with {@code url} or {@code service}
      * @param timeout the call's timeout, which is passed in the query as upstream does
      * @throws WebhookCallException if the Service does not exist or has no ready endpoint
      */

@@ -18,9 +18,7 @@ public final class WebhookLatencyTracker {
     private WebhookLatencyTracker() {}
 
     /**
-     * Serves a request on this thread.
-     *
-     * @param waited receives each wait in nanoseconds
+     * Runs {@code serving} and reports each of its webhook waits to {@code waited}, in nanoseconds.
      */
     public static <T extends @Nullable Object> T during(LongConsumer waited, Supplier<T> serving) {
         return CURRENT.callWith(waited, serving);

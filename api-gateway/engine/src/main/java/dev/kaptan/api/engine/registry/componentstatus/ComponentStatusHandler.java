@@ -28,6 +28,8 @@ public final class ComponentStatusHandler {
     private final ResponseEncoder encoder;
 
     /**
+     * Creates the handler.
+     *
      * @param storeFailure supplies the store's error; empty if it is healthy
      */
     public ComponentStatusHandler(

@@ -19,10 +19,7 @@ record NodeSample(Instant at, UsageCounters node, Map<String, Map<String, UsageC
         pods = Map.copyOf(pods);
     }
 
-    /**
-     * @param summary the kubelet's {@code /stats/summary}
-     * @param now when it was read
-     */
+    /** Parses a kubelet's {@code /stats/summary} that was read at {@code now}. */
     static NodeSample of(byte[] summary, Instant now) {
         ObjectNode root = Json.parseObject(summary);
         Map<String, Map<String, UsageCounters>> pods = new HashMap<>();

@@ -20,7 +20,7 @@ final class NodeUsageScraper {
     private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
     private static final Duration MAX_WINDOW = Duration.ofMinutes(2);
 
-    /** How long an unresponsive node is skipped. */
+    /** How long to wait before scraping an unresponsive node again. */
     private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(30);
 
     private final Clock clock;
@@ -40,6 +40,8 @@ final class NodeUsageScraper {
     }
 
     /**
+     * Returns the node's usage, scraping the node unless a recent result is cached.
+     *
      * @throws UncheckedIOException if the node does not respond
      */
     NodeUsageWindow get() {
@@ -64,10 +66,7 @@ final class NodeUsageScraper {
         return Duration.between(known.at(), clock.instant());
     }
 
-    /**
-     * Never runs concurrently. Checks the cache again, because another caller may have just scraped
-     * the node.
-     */
+    /** Scrapes the node, unless another caller has just done so. Never runs concurrently. */
     private NodeUsageWindow measure(SummarySource source) {
         var recent = recent();
         if (recent != null) {

@@ -19,8 +19,8 @@ record NodeUsageWindow(NodeSample before, NodeSample now) {
     }
 
     /**
-     * Returns the node's usage, or the sum of its Pods if its counter decreased, which can happen
-     * when a container exits.
+     * Returns the node's usage. Falls back to the sum of its Pods' usage if the node's CPU counter
+     * has decreased, which can happen when a container exits.
      */
     ResourceUsage node() {
         var usage = now.node().since(before.node());

@@ -19,6 +19,8 @@ import java.time.Instant;
 record UsageCounters(Instant at, @Nullable Instant start, long cpuNanos, long memoryBytes) {
 
     /**
+     * Parses the counters of a container or node.
+     *
      * @param stats the kubelet's stats with {@code cpu} and {@code memory}
      * @param otherwise the read time, used if the kubelet provides no timestamp
      */

@@ -20,7 +20,10 @@ import java.util.Base64;
  */
 record ContinueToken(long revision, String start, long since) {
 
-    /** Continues with the latest state, like upstream's tokens for inconsistent continuation. */
+    /**
+     * The revision that continues a list at the latest state, like upstream's tokens for
+     * inconsistent continuation.
+     */
     static final long NEWEST = -1;
 
     private static final String VERSION = "meta.k8s.io/v1";

@@ -20,7 +20,7 @@ import java.time.Duration;
 /** Serves list requests from the watch cache, at the requested revision. */
 public final class ListHandler {
 
-    /** Matches upstream's five-minute compaction interval, which expires continue tokens. */
+    /** How long a continue token is valid. Matches upstream's compaction interval. */
     private static final Duration CONTINUE_TOKEN_LIFETIME = Duration.ofMinutes(5);
 
     private final ResponseEncoder encoder;

@@ -25,7 +25,7 @@ public final class WatchHandler {
      */
     private static final int MIN_TIMEOUT_SECONDS = 1800;
 
-    /** One year. Clients that want no timeout request arbitrarily large values. */
+    /** The maximum watch timeout, one year. Clients request huge values to mean no timeout. */
     private static final long MAX_TIMEOUT_SECONDS = 31_536_000;
 
     private final Clock clock;
@@ -61,8 +61,8 @@ public final class WatchHandler {
     }
 
     /**
-     * Subscribes and streams the events. Subscribing this late avoids a leak if the HTTP layer
-     * never starts the watch.
+     * Subscribes to the cache and streams its events. Subscribing only when streaming starts avoids
+     * a leak if the HTTP layer never starts the watch.
      */
     private void copy(
             WatchCache cache,

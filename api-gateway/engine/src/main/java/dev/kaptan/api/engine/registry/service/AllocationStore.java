@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Stores exclusive allocations of IPs or ports, one store key each. Two servers thus cannot
- * allocate the same value, and no state has to be rebuilt at startup.
+ * Stores exclusive allocations of IPs or ports, with one store key per allocation. Two servers
+ * therefore cannot allocate the same value, and no state has to be rebuilt at startup.
  */
 interface AllocationStore {
 
@@ -31,7 +31,7 @@ interface AllocationStore {
     /** Returns the latest allocation of a value, or null if it is free. */
     @Nullable Allocation find(String value);
 
-    /** Releases an allocation at the revision that was read, regardless of its owner. */
+    /** Releases an allocation, regardless of its owner, unless it changed since it was read. */
     void release(Allocation allocation);
 
     /** Returns all allocations that Services hold. */

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 /** Runs a store operation for many items concurrently, so that the store can batch them. */
 final class ConcurrentForEach {
 
-    /** Leaves store capacity for client requests. */
+    /** Limits concurrent store calls, to leave capacity for client requests. */
     private static final int MAX_CONCURRENCY = 64;
 
     private ConcurrentForEach() {}
 
-    /** Stops at the first failure and rethrows it. */
+    /** Runs the step for all items concurrently. Stops at the first failure and rethrows it. */
     static <T> void forEach(Collection<T> all, Consumer<T> step) {
         var left = new ConcurrentLinkedQueue<T>(all);
         var failures = new ConcurrentLinkedQueue<RuntimeException>();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Allocates Service IPs. The allocation record is the user-visible IPAddress object (KEP-1880), so
- * it needs no extra write.
+ * Stores Service IP allocations as user-visible IPAddress objects (KEP-1880), so that no separate
+ * allocation record is written.
  */
 final class IpAddressAllocationStore implements AllocationStore {
 

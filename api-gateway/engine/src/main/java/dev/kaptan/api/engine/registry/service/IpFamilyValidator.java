@@ -14,9 +14,10 @@ final class IpFamilyValidator {
     private IpFamilyValidator() {}
 
     /**
-     * Checks the fields that a write changes, so that a stored Service can always be updated.
+     * Rejects a Service that newly requires IPv6 or dual-stack. Unchanged fields are not checked,
+     * so that a stored Service can always be updated.
      *
-     * @throws ApiException Invalid
+     * @throws ApiException Invalid if the Service is rejected
      */
     static void require(ObjectNode spec, AdmissionRequest request) {
         if (needsNoAddress(spec)) {

@@ -29,7 +29,10 @@ final class LegacyIpAllocations {
         return clock.instant().isBefore(end);
     }
 
-    /** Allocates the IP; returns false if another Service holds it. */
+    /**
+     * Also allocates the IP in the legacy format during an upgrade. Returns false if another
+     * Service holds it.
+     */
     boolean allocate(String ip, String owner) {
         return !isUpgradeInProgress()
                 || claims.allocate(ip, owner) != AllocationStore.AllocationOutcome.UNAVAILABLE;

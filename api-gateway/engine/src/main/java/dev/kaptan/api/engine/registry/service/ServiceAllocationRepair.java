@@ -21,7 +21,7 @@ final class ServiceAllocationRepair {
      */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
-    /** The same interval as upstream's {@code repairip}. */
+    /** The interval between repairs, as in upstream's {@code repairip}. */
     private static final Duration PERIOD = Duration.ofMinutes(3);
 
     private final AllocationStore addresses;

@@ -47,6 +47,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     /**
+     * Creates the allocator.
+     *
      * @param range the cluster's primary range; ServiceCIDRs may add others
      */
     public ServiceAllocator(
@@ -186,7 +188,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         return ip;
     }
 
-    /** Returns null if all ranges appear full. */
+    /** Allocates an IP from any Service range. Returns null if all ranges appear full. */
     private @Nullable String anyAddress(PendingAllocations pendingAllocations) {
         for (ServiceIpRange range : ranges.ready()) {
             String ip = freeAddress(range, pendingAllocations);
@@ -198,8 +200,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     /**
-     * Chooses from the upper part of the range, so that the lower part stays free for static
-     * addresses (KEP-3070). Returns null if the range is full.
+     * Allocates a random IP, preferring the upper part of the range so that the lower part stays
+     * free for static IPs (KEP-3070). Returns null if the range is full.
      */
     private @Nullable String freeAddress(
             ServiceIpRange range, PendingAllocations pendingAllocations) {
@@ -306,7 +308,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     /**
-     * Releases the allocations, except those that a concurrent write has assigned to the Service.
+     * Releases the given IPs and ports, except those that the stored Service uses, because a
+     * concurrent write may have assigned them to it.
      */
     private void releaseAll(ServiceAllocations serviceAllocations, String owner) {
         if (serviceAllocations.equals(ServiceAllocations.NONE)) {
@@ -328,8 +331,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     /**
-     * Reconciles allocations with Services, which may differ after a crash or an upgrade. Does
-     * nothing if it ran in the last few minutes.
+     * Repairs differences between allocations and Services that a crash or an upgrade left behind.
+     * Does nothing if it ran in the last few minutes.
      */
     public void repair() {
         if (repair.isDue()) {

@@ -45,16 +45,16 @@ final class ServiceRanges {
     }
 
     /**
-     * Returns whether a Service may request an IP. IPs in the primary range are always allowed,
-     * because Pods need the {@code kubernetes} Service, which has its first IP.
+     * Returns whether an IP is in a usable Service range. The primary range is always usable,
+     * because the {@code kubernetes} Service has its first IP.
      */
     boolean contains(String ip) {
         return primary.contains(ip) || ready().stream().anyMatch(range -> range.contains(ip));
     }
 
     /**
-     * As in upstream's isReady, a ServiceCIDR without conditions is ready, because its controller
-     * may not be running.
+     * Returns whether a ServiceCIDR is usable. As in upstream, one without conditions counts as
+     * ready, because its controller may not be running.
      */
     private static boolean isReady(ObjectNode cidr) {
         return !MetadataFields.isDeleting(cidr)

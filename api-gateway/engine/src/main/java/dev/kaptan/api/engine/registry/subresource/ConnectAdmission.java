@@ -32,8 +32,10 @@ public final class ConnectAdmission {
     }
 
     /**
-     * @return the request with its options as mutated by webhooks
-     * @throws ApiException if a webhook or policy rejects it
+     * Runs admission for a connect request.
+     *
+     * @return the request, with any changes that webhooks made to its options
+     * @throws ApiException if a webhook or policy rejects the request
      */
     ApiRequest admit(ServedResource resource, Subresource subresource, ApiRequest request) {
         ObjectNode options = Json.object().put("kind", subresource.kind()).put("apiVersion", "v1");
@@ -45,8 +47,7 @@ public final class ConnectAdmission {
         }
         ObjectNode requested = options.deepCopy();
         var info = request.info();
-        // The query is meant for the backend, so a dryRun parameter does not make the connection a
-        // dry run.
+        // Never a dry run: any dryRun query parameter is meant for the proxied server.
         var target =
                 new WriteTarget(
                         resource,

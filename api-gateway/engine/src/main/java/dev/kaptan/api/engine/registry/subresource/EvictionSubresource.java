@@ -70,8 +70,8 @@ public final class EvictionSubresource {
     }
 
     /**
-     * Checks the Eviction's name, and copies a dry run into {@code deleteOptions} so that webhooks
-     * see it, as upstream does.
+     * Checks the Eviction's name. For a dry run, also sets {@code deleteOptions.dryRun}, so that
+     * webhooks see it, as upstream does.
      */
     private static void prepare(WriteTarget target, ObjectNode eviction) {
         if (!MetadataFields.name(eviction).equals(target.name())) {

@@ -20,8 +20,8 @@ import java.util.List;
 public record NodeAddress(String name, String host, int port, String nodeHost) {
 
     /**
-     * The Node annotation with the address of a kubelet that listens only on loopback on the
-     * gateway's host. Other addresses in it are ignored.
+     * The Node annotation that gives the kubelet's loopback address, for a kubelet on the gateway's
+     * own host. Values other than loopback addresses are ignored.
      */
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
@@ -35,6 +35,8 @@ public record NodeAddress(String name, String host, int port, String nodeHost) {
     private static final List<String> RESOLVABLE = List.of("InternalIP", "ExternalIP");
 
     /**
+     * Returns the addresses of the named Node.
+     *
      * @throws ApiException NotFound if the Node does not exist, InternalError if it reports no
      *     address
      */

@@ -64,9 +64,7 @@ final class PodContainerResolver {
                 .toList();
     }
 
-    /**
-     * @throws ApiException BadRequest if the Pod has completed
-     */
+    /** Throws a BadRequest error if the Pod has succeeded or failed. */
     static void requireNotCompleted(ObjectNode pod) {
         String phase = Json.text(pod, "status", "phase");
         if (phase.equals("Succeeded") || phase.equals("Failed")) {

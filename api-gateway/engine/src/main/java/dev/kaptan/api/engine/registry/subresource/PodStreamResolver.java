@@ -128,8 +128,8 @@ public final class PodStreamResolver {
     }
 
     /**
-     * Also requires the create verb, because WebSockets start with GET, which read-only roles allow
-     * (KEP-4006).
+     * Requires permission for the create verb even for a GET. WebSocket requests start with GET,
+     * which read-only roles allow (KEP-4006).
      */
     private void requireCreate(ApiRequest request) {
         if (!request.info().verb().equals("create")) {

@@ -107,9 +107,7 @@ public final class ProxySubresource {
         throw ApiException.badRequest(NOT_ALLOWED);
     }
 
-    /**
-     * @param port 0 for the scheme's default
-     */
+    /** Returns the proxy target. A port of 0 selects the scheme's default port. */
     private static Proxy proxy(
             boolean tls, String host, int port, @Nullable String nodeName, RequestInfo info) {
         if (port < 0 || port > 0xffff) {

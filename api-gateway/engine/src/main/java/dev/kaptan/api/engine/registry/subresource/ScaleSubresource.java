@@ -108,8 +108,7 @@ public final class ScaleSubresource {
     }
 
     private ObjectNode configuration(Kind kind, ScaleView view, ObjectNode scale) {
-        // Checks for replicas before decoding, which drops a zero count that the field manager may
-        // own.
+        // Checks for spec.replicas before decoding, because decoding drops a count of zero.
         boolean counts = Json.at(scale, "spec", "replicas").isNumber();
         ObjectNode checked = ObjectDecoder.check(scaleKind, scale, FieldValidation.IGNORE).object();
         ObjectNode config =
@@ -125,9 +124,7 @@ public final class ScaleSubresource {
         return config;
     }
 
-    /**
-     * @param desired computes the desired Scale from the current object
-     */
+    /** Updates an object's replicas to the Scale that {@code desired} computes from it. */
     private WriteResult change(
             WriteTarget target, ScaleView view, Function<ObjectNode, DecodedObject> desired) {
         var warnings = new LinkedHashSet<String>();

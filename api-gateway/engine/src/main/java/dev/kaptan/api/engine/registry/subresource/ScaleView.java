@@ -22,7 +22,7 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
     private static final List<String> COPIED =
             List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp");
 
-    /** The Scale of an object. */
+    /** Returns the Scale of an object. */
     ObjectNode of(ObjectNode object) {
         ObjectNode scale = Json.object();
         scale.put("kind", "Scale").put("apiVersion", "autoscaling/v1");
@@ -44,7 +44,8 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
     }
 
     /**
-     * Formats a LabelSelector object or a map of labels. Custom resources store the string form.
+     * Formats a LabelSelector or a map of labels as a selector string. A custom resource's selector
+     * is already a string and is returned unchanged.
      */
     private static String format(JsonNode selector) {
         if (!selector.isObject()) {
@@ -103,8 +104,8 @@ record ScaleView(ScalePaths paths) implements AdmissionView {
     }
 
     /**
-     * Returns the Scale that admission sees. As upstream, it omits zero replicas, which policies
-     * test with {@code has()}.
+     * Returns the Scale that admission sees. As in upstream, a replica count of zero is omitted,
+     * because policies test for it with {@code has()}.
      */
     private ObjectNode shown(ObjectNode object) {
         ObjectNode scale = of(object);

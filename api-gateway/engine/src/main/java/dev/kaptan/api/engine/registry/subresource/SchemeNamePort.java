@@ -15,9 +15,7 @@ record SchemeNamePort(String scheme, String name, String port) {
 
     private static final List<String> SCHEMES = List.of("", "http", "https");
 
-    /**
-     * @param kind the kind to name in error messages
-     */
+    /** Parses a proxy target. {@code kind} is used only in error messages. */
     static SchemeNamePort parse(String id, String kind) {
         var parts = id.split(":", -1);
         var read =

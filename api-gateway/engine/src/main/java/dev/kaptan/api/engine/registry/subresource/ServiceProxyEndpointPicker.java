@@ -27,7 +27,9 @@ final class ServiceProxyEndpointPicker {
     record Endpoint(String address, int port) {}
 
     /**
-     * @param id the target as the client wrote it
+     * Returns a random endpoint of the Service's requested port.
+     *
+     * @param id the proxy target as the client wrote it, for error messages
      * @throws ApiException ServiceUnavailable if the port does not exist or has no endpoints
      */
     Endpoint choose(ObjectNode service, SchemeNamePort requested, String id) {

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 record SubresourceCreateAdmission(AdmissionChain admission) {
 
     /**
+     * Runs mutating admission, the preparation and validating admission, in that order.
+     *
      * @param body the decoded object, which mutating admission modifies
      * @param preparation checks and completes the object between mutation and validation
      * @return the warnings from decoding and admission

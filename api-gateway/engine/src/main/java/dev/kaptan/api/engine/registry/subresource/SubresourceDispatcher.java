@@ -7,7 +7,7 @@ import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 
 /**
- * Dispatches requests for all subresources except status, which is handled as the object itself.
+ * Dispatches requests for all subresources except status, which the main resource's handlers serve.
  */
 public record SubresourceDispatcher(
         ScaleSubresource scale,

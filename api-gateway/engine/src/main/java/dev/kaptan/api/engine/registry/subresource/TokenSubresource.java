@@ -78,10 +78,7 @@ public final class TokenSubresource {
         return ResponseEncoder.tree(201, response, format, warnings);
     }
 
-    /**
-     * Applies the defaults before validation, so that policies that limit token lifetime or
-     * audiences see them.
-     */
+    /** Defaults the token's lifetime and audiences before validating admission sees them. */
     private void applyDefaults(ObjectNode body) {
         ObjectNode spec = Json.ensureObject(body, "spec");
         if (!spec.has("expirationSeconds")) {

@@ -12,7 +12,7 @@ public interface AdmissionView {
     /** Presents the object itself. */
     AdmissionView OBJECT = new AdmissionView() {};
 
-    /** Skips admission, which has already accepted the Binding or Eviction behind the write. */
+    /** Skips admission, for a write caused by a Binding or Eviction that was already admitted. */
     AdmissionView NOTHING =
             new AdmissionView() {
                 @Override

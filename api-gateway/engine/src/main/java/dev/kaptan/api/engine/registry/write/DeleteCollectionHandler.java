@@ -40,7 +40,7 @@ public final class DeleteCollectionHandler {
         return encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
     }
 
-    /** Ignores objects that have been deleted in the meantime. */
+    /** Deletes one listed object, unless it has been deleted in the meantime. */
     private void delete(WriteTarget target, CachedObject object, DeletionOptions options) {
         String[] place = object.key().split("/");
         String name = place[place.length - 1];

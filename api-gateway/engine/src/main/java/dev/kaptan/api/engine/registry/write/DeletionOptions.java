@@ -44,6 +44,8 @@ public record DeletionOptions(
     public static final DeletionOptions NONE = new DeletionOptions(null, null, null, "", "", false);
 
     /**
+     * Parses and validates the options of a delete request.
+     *
      * @throws ApiException BadRequest or Invalid, with upstream's messages
      */
     public static DeletionOptions of(ApiRequest request) {
@@ -62,6 +64,8 @@ public record DeletionOptions(
     }
 
     /**
+     * Checks the preconditions against the stored object.
+     *
      * @throws ApiException Conflict if the UID or resourceVersion precondition fails
      */
     public void requirePreconditions(WriteTarget target, StoredObject object) {
@@ -80,8 +84,8 @@ public record DeletionOptions(
     }
 
     /**
-     * Returns the options with any resourceVersion precondition set to the revision of the server's
-     * own update.
+     * Returns the options for deleting an object that the server itself has just updated. Any
+     * resourceVersion precondition is moved to the new revision.
      */
     public DeletionOptions after(StoredObject change) {
         return resourceVersion.isEmpty()
@@ -207,8 +211,9 @@ public record DeletionOptions(
     }
 
     /**
-     * Returns the effective propagation policy: the client's, else that of the object's finalizers,
-     * else the kind's default (upstream's {@code deletionFinalizersForGarbageCollection}).
+     * Returns the effective propagation policy. The client's choice comes first, then the object's
+     * finalizers, then the kind's default (upstream's {@code
+     * deletionFinalizersForGarbageCollection}).
      */
     PropagationPolicy propagation(List<String> finalizers, PropagationPolicy otherwise) {
         if (orphanDependents != null) {

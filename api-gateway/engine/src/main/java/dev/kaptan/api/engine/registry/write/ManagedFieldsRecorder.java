@@ -11,7 +11,7 @@ final class ManagedFieldsRecorder {
 
     private ManagedFieldsRecorder() {}
 
-    /** The field manager for one write. */
+    /** Returns the field manager for one write. */
     static FieldManager manager(WriteTarget target, WriteScope writeScope, Clock clock) {
         var resource = target.resource();
         var writer =
@@ -34,8 +34,8 @@ final class ManagedFieldsRecorder {
     }
 
     /**
-     * Updates the field owners, unless they are already recorded or a subresource computed the
-     * change.
+     * Updates {@code managedFields}, unless that was already done for this write or the write's
+     * scope is {@code AS_COMPUTED}.
      */
     static void update(PendingWrite pendingWrite, Clock clock) {
         if (!pendingWrite.recorded() && pendingWrite.writeScope() != WriteScope.AS_COMPUTED) {

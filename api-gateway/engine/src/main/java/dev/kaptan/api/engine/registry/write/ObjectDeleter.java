@@ -31,8 +31,8 @@ public final class ObjectDeleter {
     private static final int ATTEMPTS = 50;
 
     /**
-     * The longest grace period, 100 years, because Go clients cannot parse a year after 9999.
-     * Upstream has no limit, and its timestamp overflows.
+     * The maximum grace period, 100 years, because Go clients cannot parse years after 9999.
+     * Upstream has no limit, so its deletionTimestamp can overflow.
      */
     private static final long MAX_GRACE_SECONDS = 3_155_760_000L;
 
@@ -44,7 +44,9 @@ public final class ObjectDeleter {
         /** The object was removed; {@code last} is its final state. */
         record Removed(ObjectNode last, List<String> warnings) implements DeletionResult {}
 
-        /** The object was marked for deletion and is removed with its last finalizer. */
+        /**
+         * The object was marked for deletion and remains until its grace period and finalizers end.
+         */
         record MarkedForDeletion(ObjectNode object, List<String> warnings)
                 implements DeletionResult {}
     }
@@ -69,8 +71,8 @@ public final class ObjectDeleter {
     }
 
     /**
-     * Like {@link #delete(WriteTarget, DeletionOptions)}, but presents the object to admission
-     * through a view.
+     * Like {@link #delete(WriteTarget, DeletionOptions)}, but {@code view} determines which object
+     * admission sees.
      */
     public DeletionResult delete(WriteTarget target, DeletionOptions options, AdmissionView view) {
         StoredObject old = target.resource().read(target.key());
@@ -141,7 +143,7 @@ public final class ObjectDeleter {
         }
     }
 
-    /** Applies the grace period of a repeated delete, but only if it is shorter. */
+    /** Shortens the grace period if a repeated delete request specifies a shorter one. */
     private static void shortenGrace(ObjectNode object, @Nullable Long requested) {
         ObjectNode metadata = MetadataFields.of(object);
         long period = metadata.path("deletionGracePeriodSeconds").asLong(0);

@@ -20,7 +20,7 @@ final class OwnerReferenceDeduplicator {
                 + " references in 1.20+, and may reject such requests as early as 1.24; please fix"
                 + " your requests; duplicate UID(s) observed: ";
 
-    /** Keeps the Warning header short. */
+    /** The maximum number of duplicate UIDs that the Warning header lists. */
     private static final int MAX_LISTED_UIDS = 10;
 
     private OwnerReferenceDeduplicator() {}

@@ -40,7 +40,8 @@ public sealed interface Patch {
      * Parses the body according to its media type. Custom resources do not support strategic merge
      * patch, because their lists have no merge strategy.
      *
-     * @throws ApiException UnsupportedMediaType for other types; BadRequest for invalid JSON
+     * @throws ApiException UnsupportedMediaType for an unsupported type; BadRequest for invalid
+     *     JSON
      */
     static Patch of(Kind kind, ApiRequest request) {
         String type = RequestBodyDecoder.mediaType(request.contentType());

@@ -13,9 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * An object passing through the write pipeline.
  *
- * @param object the new state, which the steps modify
- * @param old null for creations
- * @param recorded whether {@code managedFields} are up to date
+ * @param object the new state, which the pipeline steps modify
+ * @param old the stored object; null for a create
+ * @param recorded whether {@code managedFields} are already up to date
  */
 record PendingWrite(
         WriteTarget target,
@@ -44,7 +44,10 @@ record PendingWrite(
         return target.admission(operation, object, oldObject(), effects);
     }
 
-    /** Returns whether this write removes the last thing that blocks a pending deletion. */
+    /**
+     * Returns whether this write completes a pending deletion, for example by removing the last
+     * finalizer.
+     */
     boolean finishesDeletion() {
         return old != null && !target.dryRun() && FinalizationChecks.isComplete(kind(), object);
     }

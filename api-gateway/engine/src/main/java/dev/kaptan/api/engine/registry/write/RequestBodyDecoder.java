@@ -34,8 +34,8 @@ public final class RequestBodyDecoder {
     }
 
     /**
-     * Like {@link #object(Kind, ApiRequest)}, but also accepts an older version with the same
-     * fields.
+     * Like {@link #object(Kind, ApiRequest)}, but also accepts {@code legacyVersion}, an older API
+     * version with the same fields.
      */
     public static DecodedObject object(Kind kind, String legacyVersion, ApiRequest request) {
         BodyFormat format = format(request.contentType());
@@ -78,9 +78,9 @@ public final class RequestBodyDecoder {
     }
 
     /**
-     * Sets the body's namespace to that of the path.
+     * Sets the object's namespace from the request path.
      *
-     * @throws ApiException BadRequest if the body names a different one
+     * @throws ApiException BadRequest if the object specifies a different namespace
      */
     public static void alignNamespace(ObjectNode object, WriteTarget target) {
         String own = MetadataFields.namespace(object);
@@ -96,9 +96,9 @@ public final class RequestBodyDecoder {
     }
 
     /**
-     * Sets the body's name to that of the path.
+     * Sets the object's name from the request path.
      *
-     * @throws ApiException BadRequest if the body names a different one
+     * @throws ApiException BadRequest if the object specifies a different name
      */
     public static void alignName(ObjectNode object, WriteTarget target) {
         String own = MetadataFields.name(object);

@@ -63,7 +63,7 @@ public final class ServerSideApplyHandler {
     /**
      * The kind that a client applies and how it maps to the stored object.
      *
-     * @param conversion converts the client's configuration to one for the stored object
+     * @param conversion converts the applied configuration to the kind of the stored object
      */
     public record ApplyConversion(
             Kind kind, UnaryOperator<ObjectNode> conversion, AdmissionView view) {}
@@ -143,7 +143,7 @@ public final class ServerSideApplyHandler {
         }
     }
 
-    /** Merges the configuration into the latest state, creating the object if it does not exist. */
+    /** Merges the applied configuration into the current object, or creates the object. */
     private final class ApplyChange implements UpdateFunction {
         private final WriteTarget target;
         private final FieldManager manager;
@@ -152,7 +152,9 @@ public final class ServerSideApplyHandler {
         private final List<String> forbidden;
 
         /**
-         * @param forbidden strict decoding errors, which reject the request
+         * Creates the update function for one apply request.
+         *
+         * @param forbidden strict decoding errors; the request is rejected if there are any
          */
         ApplyChange(
                 WriteTarget target,

@@ -14,8 +14,10 @@ import java.util.function.UnaryOperator;
 public interface UpdateFunction {
 
     /**
-     * @param old must not be modified; null if the object does not exist
-     * @return a new tree, with the client's resourceVersion precondition, if any
+     * Returns the desired state of the object.
+     *
+     * @param old the current object, which must not be modified; null if it does not exist
+     * @return a new JSON tree, including the client's resourceVersion precondition, if any
      * @throws dev.kaptan.api.model.status.ApiException if the change cannot be made
      */
     ObjectNode apply(@Nullable ObjectNode old);
@@ -25,7 +27,7 @@ public interface UpdateFunction {
         return false;
     }
 
-    /** Returns an update that requires an existing object and otherwise fails with NotFound. */
+    /** Returns an update function that fails with NotFound if the object does not exist. */
     static UpdateFunction ofExisting(WriteTarget target, UnaryOperator<ObjectNode> change) {
         return old -> {
             if (old == null) {

@@ -9,15 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The query options of a write, as admission presents them to webhooks and policies.
+ * The query options of a write request, as admission webhooks and policies see them.
  *
- * @param fields the upstream options that are set; never modified
+ * @param fields the options that the client set, by upstream's field names; never modified
  */
 record WriteOptions(ObjectNode fields) {
 
     private static final String VERSION = "meta.k8s.io/v1";
 
-    /** The options of the server's own writes. */
+    /** No options, for writes that the API server makes itself. */
     static final WriteOptions NONE = new WriteOptions(Json.object());
 
     static WriteOptions of(ApiRequest request) {
@@ -36,8 +36,8 @@ record WriteOptions(ObjectNode fields) {
     }
 
     /**
-     * Returns CreateOptions or UpdateOptions, also for a patch, as upstream does; empty for
-     * CONNECT.
+     * Returns these options as CreateOptions or UpdateOptions, or an empty object for CONNECT. As
+     * upstream, admission never sees PatchOptions.
      */
     ObjectNode json(Operation operation) {
         if (operation == Operation.CONNECT) {

@@ -17,16 +17,16 @@ import java.time.Clock;
 import java.util.random.RandomGenerator;
 
 /**
- * The single path by which objects are written: update function, defaulting, field management,
- * mutating admission, strategy preparation, allocation, validation, validating admission and
- * compare-and-set. On a conflict the write is retried with the latest state, unless the client
- * specified a resourceVersion, in which case it fails.
+ * The pipeline through which all objects are written. Its steps are: update function, defaulting,
+ * field management, mutating admission, strategy preparation, allocation, validation, validating
+ * admission and compare-and-set. A conflicting write is retried with the latest state, unless the
+ * client specified a resourceVersion.
  */
 public final class WritePipeline {
 
     /**
-     * The attempts per write on conflict. Upstream's {@code MaxRetryWhenPatchConflicts} is 5;
-     * retries are cheaper here.
+     * The maximum number of attempts for a write that conflicts. Upstream's {@code
+     * MaxRetryWhenPatchConflicts} is 5, but retries are cheaper here.
      */
     private static final int ATTEMPTS = 50;
 
@@ -49,7 +49,7 @@ public final class WritePipeline {
     /**
      * Creates an object.
      *
-     * @param collectionTarget the target, whose name comes from the body
+     * @param collectionTarget the collection to create it in; the name is taken from the object
      * @param object the decoded object in the target's namespace; the caller must not use it
      *     afterwards
      * @throws ApiException AlreadyExists, or an error from a pipeline step
@@ -121,11 +121,11 @@ public final class WritePipeline {
     }
 
     /**
-     * Updates an object, or creates it if the change allows that and the user has create
-     * permission. Subresources never create.
+     * Updates an object. A missing object is created if the update function allows it and the user
+     * has create permission, but never through a subresource.
      *
-     * @throws ApiException NotFound, Forbidden, Conflict, Invalid, or an error from the change or
-     *     admission
+     * @throws ApiException NotFound, Forbidden, Conflict, Invalid, or an error from the update
+     *     function or admission
      */
     public WriteResult write(
             WriteTarget target, WriteScope writeScope, UpdateFunction updateFunction) {
@@ -133,8 +133,8 @@ public final class WritePipeline {
     }
 
     /**
-     * Like {@link #write(WriteTarget, WriteScope, UpdateFunction)}, but presents the object to
-     * admission through a view.
+     * Like {@link #write(WriteTarget, WriteScope, UpdateFunction)}, but {@code view} determines
+     * which object admission sees.
      */
     public WriteResult write(
             WriteTarget target,

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.kind.KindStrategy;
 
 /** Which part of an object a write may change. */
 public enum WriteScope {
-    /** Everything except the status. */
+    /** The whole object except its status. */
     MAIN,
     STATUS,
     /**
@@ -13,7 +13,8 @@ public enum WriteScope {
      */
     SUBRESOURCE,
     /**
-     * Any field that the update function changes; for subresources that compute their own change.
+     * Any field that the update function changes. Used by subresources whose update function
+     * decides what to change.
      */
     AS_COMPUTED
 }

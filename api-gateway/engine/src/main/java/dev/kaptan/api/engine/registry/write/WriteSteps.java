@@ -26,9 +26,9 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
- * The pipeline steps that run after the update function. Policies see the complete object,
- * including prepared and allocated fields. As upstream, field owners are recorded before admission,
- * so that clients do not own what admission adds.
+ * The write pipeline steps that run after the update function. Validating admission sees the
+ * complete object, including allocated IPs and ports. As upstream, managedFields are updated before
+ * admission, so that clients do not own the fields that admission adds.
  */
 final class WriteSteps {
 
@@ -48,7 +48,7 @@ final class WriteSteps {
         this.random = random;
     }
 
-    /** Runs the steps and stores the result if the object has not changed in the meantime. */
+    /** Runs all steps and stores the result, unless the stored object has changed meanwhile. */
     ConditionalWriteResult run(PendingWrite pendingWrite) {
         try (WriteSideEffects effects = pendingWrite.effects()) {
             applyDefaults(pendingWrite);

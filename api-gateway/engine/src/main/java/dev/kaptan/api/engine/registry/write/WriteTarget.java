@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * The object that a write addresses, with the user and options of the write.
  *
- * @param name empty if the body provides it
+ * @param name the object's name; empty if the request body provides it
  * @param manager the client's field manager
  * @param dryRun whether to run every step except storing
  * @param options the request's write options
@@ -34,7 +34,7 @@ public record WriteTarget(
         boolean dryRun,
         WriteOptions options) {
 
-    /** Creates the target of a write by the server itself. */
+    /** Creates the target of a write that the API server makes itself. */
     public WriteTarget(
             ServedResource resource,
             String subresource,
@@ -47,6 +47,8 @@ public record WriteTarget(
     }
 
     /**
+     * Creates the target of a client's request.
+     *
      * @throws ApiException Invalid if {@code dryRun} has any value other than {@code All}
      */
     public static WriteTarget of(ServedResource resource, ApiRequest request) {
@@ -115,7 +117,7 @@ public record WriteTarget(
         return admission(operation, object, old, options.json(operation), dryRun, effects);
     }
 
-    /** Builds the admission request for a deletion, whose options come from its body. */
+    /** Builds the admission request for a deletion, with the client's DeleteOptions. */
     AdmissionRequest deletion(ObjectNode old, DeletionOptions deletion, WriteSideEffects effects) {
         return admission(
                 Operation.DELETE, null, old, deletion.toJson(), deletion.dryRun(), effects);

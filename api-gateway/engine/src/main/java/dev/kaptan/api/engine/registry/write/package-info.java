@@ -1,6 +1,6 @@
 /**
  * The write path for create, update, patch and delete, from request body to store. Responses never
- * come from the cache.
+ * come from the watch cache.
  */
 @NullMarked
 package dev.kaptan.api.engine.registry.write;

@@ -19,7 +19,8 @@ final class AdaptivePageSize {
     private AdaptivePageSize() {}
 
     /**
-     * Returns the next limit, aiming for a few megabytes if the next entries are similar in size.
+     * Returns the limit for the next page, aiming for a few megabytes based on the entry sizes in
+     * this page.
      */
     static int after(int limit, List<Entry> page) {
         long bytes = page.stream().mapToLong(entry -> entry.value().length).sum();

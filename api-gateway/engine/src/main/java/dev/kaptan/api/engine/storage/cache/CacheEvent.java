@@ -15,7 +15,7 @@ final class CacheEvent {
 
     private record FrameKey(WatchEventType type, WatchEventEncoder form) {}
 
-    /** The size of the event itself plus the tree path that each change copies. */
+    /** The estimated size of an event, including the cache tree nodes that each change copies. */
     private static final int OVERHEAD_BYTES = 1024;
 
     private final long revision;
@@ -24,11 +24,14 @@ final class CacheEvent {
     private final EventMemoryBudget.ResourceShare memory;
     private final AtomicInteger refCount = new AtomicInteger(1);
 
-    /** The encoded frames, held weakly so that they live only while a watcher is writing them. */
+    /**
+     * The encoded forms of this event, held weakly so that they are freed once no watcher is
+     * sending them.
+     */
     private final Map<FrameKey, WeakReference<byte[]>> frames = HashMap.newHashMap(1);
 
     /**
-     * Creates an event with one reference, which the caller holds.
+     * Creates an event with a reference count of one, which the caller must release.
      *
      * @param current null if the object was deleted
      * @param previous null if the object was created
@@ -77,8 +80,8 @@ final class CacheEvent {
     }
 
     /**
-     * Returns the event type for a watcher of the selection, or null if the event does not concern
-     * it.
+     * Returns the event type as seen by a watcher with this selection, or null if the object
+     * matches neither before nor after the change.
      */
     @Nullable WatchEventType typeFor(ObjectSelection selection) {
         boolean before = previous != null && selection.contains(previous);

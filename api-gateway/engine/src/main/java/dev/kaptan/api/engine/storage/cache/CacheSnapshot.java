@@ -13,8 +13,8 @@ public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObje
     /**
      * One page of a list.
      *
-     * @param next the key of the first omitted object, or null if none was omitted
-     * @param remaining the number of omitted objects; known only if there are no selectors
+     * @param next the first key of the next page; null on the last page
+     * @param remaining the number of objects after this page; known only if there are no selectors
      */
     public record ListSlice(List<CachedObject> objects, @Nullable String next, long remaining) {}
 
@@ -27,7 +27,7 @@ public record CacheSnapshot(long revision, OrderStatisticTree<String, CachedObje
         return objects == other.objects;
     }
 
-    /** All objects whose key starts with a prefix, in key order. */
+    /** Returns all objects whose key starts with the prefix, in key order. */
     public List<CachedObject> all(String prefix) {
         return list(ObjectSelection.all(prefix), "", 0).objects();
     }

@@ -32,8 +32,10 @@ public final class CacheSyncLoop implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param name what is watched, for log messages
-     * @param changes opens a watch; called again when one ends
+     * Creates the loop without starting it.
+     *
+     * @param name the name used in log messages
+     * @param changes opens a watch; called again when the watch ends
      */
     public CacheSyncLoop(String name, Supplier<CacheWatcher> changes, SyncFunction sync) {
         this.name = name;

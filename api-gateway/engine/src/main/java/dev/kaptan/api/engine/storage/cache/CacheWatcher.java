@@ -10,14 +10,14 @@ import java.util.function.LongSupplier;
 
 /**
  * The event queue of one watcher. A watcher is terminated if it lags by more than {@value
- * #CAPACITY} events or its events use memory that others need. Its client then resumes from the
- * last event it saw, or relists.
+ * #CAPACITY} events, or if its queued events exceed the memory budget. Its client then resumes from
+ * the last event it saw, or relists.
  */
 public final class CacheWatcher implements AutoCloseable {
 
     static final int CAPACITY = 5_000;
 
-    /** An event as this watcher sees it. */
+    /** A watch event, with the type that it has for this watcher's selectors. */
     public record DeliveredEvent(WatchEventType type, LazyFrame event) {}
 
     /** An event that is encoded on first use. */
@@ -38,8 +38,10 @@ public final class CacheWatcher implements AutoCloseable {
     private boolean ended;
 
     /**
+     * Creates a watcher.
+     *
      * @param initial the state to send first; null if only events were requested
-     * @param start only events after this revision are delivered
+     * @param start the revision after which events are delivered
      */
     CacheWatcher(
             WatchCache cache,
@@ -54,8 +56,8 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /**
-     * Returns the initial objects, if requested. They are returned only once, so that a
-     * long-running watch does not retain old state.
+     * Returns the objects for the watch's initial events, if it requested them. Later calls return
+     * an empty list, so that a long-running watch does not retain old state.
      */
     public List<CachedObject> takeInitial() {
         CacheSnapshot state = initial;
@@ -63,7 +65,7 @@ public final class CacheWatcher implements AutoCloseable {
         return state == null ? List.of() : state.list(selection, "", 0).objects();
     }
 
-    /** Returns the revision after which the watch starts, which is that of the initial state. */
+    /** Returns the revision of the initial state, after which the watch starts. */
     public long start() {
         return shownStart;
     }
@@ -72,7 +74,7 @@ public final class CacheWatcher implements AutoCloseable {
         return selection;
     }
 
-    /** Enqueues events from before the watch started; they do not count as lag. */
+    /** Enqueues past events, which are exempt from the queue's capacity limit. */
     void backlog(List<CacheEvent> events) {
         events.forEach(event -> enqueue(event, Integer.MAX_VALUE));
     }
@@ -164,8 +166,8 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /**
-     * Returns the revision up to which all events have been polled, for bookmarks. Returns 0 while
-     * events are queued, and after the watch has ended, since later events are unknown.
+     * Returns the revision for a bookmark: the one up to which all events have been polled. Returns
+     * 0 if events are still queued or the watch has ended.
      */
     public long caughtUpTo() {
         return cache.withRevision(

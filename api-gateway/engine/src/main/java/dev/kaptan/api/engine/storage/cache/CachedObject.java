@@ -27,8 +27,10 @@ public record CachedObject(
         List<String> fields) {
 
     /**
+     * Creates a cached object.
+     *
      * @param stored the object's JSON, with or without a resourceVersion
-     * @param object the parsed {@code stored}, of which only labels and fields are kept
+     * @param object the parsed JSON, of which only the labels and selectable fields are kept
      * @throws IllegalArgumentException if the JSON has no metadata
      */
     public static CachedObject of(
@@ -56,12 +58,12 @@ public record CachedObject(
         return Json.parseObject(json().bytes());
     }
 
-    /** Returns a copy with another serialized form. */
+    /** Returns a copy with different JSON bytes. */
     public CachedObject withBytes(byte[] other) {
         return new CachedObject(key, revision, other, labels, fields);
     }
 
-    /** Returns a copy with the revision of the deletion, as a DELETED event shows it. */
+    /** Returns a copy whose resourceVersion is that of the deletion, for a DELETED event. */
     CachedObject deletedAt(long deletion) {
         return new CachedObject(key, deletion, stored, labels, fields);
     }

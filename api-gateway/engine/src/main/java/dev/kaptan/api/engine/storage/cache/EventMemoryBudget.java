@@ -3,10 +3,10 @@ package dev.kaptan.api.engine.storage.cache;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory budget shared by the watch events of all resources: those that new watches can resume
- * from, and those that slow watchers have not consumed. A resource is over budget when it uses more
- * than remains free, so it takes at most half (dynamic queue length thresholds, Choudhury and
- * Hahne, IEEE/ACM Transactions on Networking, 1998).
+ * The memory budget for the watch events of all resources. It covers the event history and the
+ * queues of slow watchers. A resource is over budget when it uses more memory than remains free, so
+ * no resource takes more than half (dynamic queue length thresholds, Choudhury and Hahne, IEEE/ACM
+ * Transactions on Networking, 1998).
  */
 public final class EventMemoryBudget {
 

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Indexes watchers so that an event is offered only to those it may concern. For example, 5,000
- * kubelets that each watch their own node's Pods add no cost for other nodes' Pods. Not
- * thread-safe.
+ * Indexes watchers so that an event is offered only to those that may match it. For example, a Pod
+ * event is offered to one kubelet's watch rather than to 5,000. Not thread-safe.
  */
 final class IndexedWatchers {
 

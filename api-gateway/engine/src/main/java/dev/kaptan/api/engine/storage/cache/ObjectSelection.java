@@ -39,7 +39,9 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
     }
 
     /**
-     * @param version the version that defines the names in the field selector
+     * Creates a selection from the selectors of a request.
+     *
+     * @param version the API version that defines the field selector's field names
      */
     public static ObjectSelection of(
             SelectableFieldIndex index,
@@ -58,7 +60,7 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
         return new ObjectSelection(prefix, labels, terms);
     }
 
-    /** Returns whether only the prefix restricts the selection. */
+    /** Returns whether there are no label or field selectors. */
     public boolean everything() {
         return labels.matchesEverything() && fields.isEmpty();
     }

@@ -26,9 +26,10 @@ public final class SelectableFieldIndex {
     private static final Logger LOG = LoggerFactory.getLogger(SelectableFieldIndex.class);
 
     /**
-     * A field and the version conversion used to read it.
+     * A selectable field.
      *
-     * @param form null to read the stored form
+     * @param form converts a stored object to the field's API version; null if no conversion is
+     *     needed
      */
     private record IndexedField(@Nullable StorageConversion form, SelectableField field) {
         static IndexedField of(Kind version, SelectableField field) {
@@ -50,7 +51,7 @@ public final class SelectableFieldIndex {
                         .toList();
     }
 
-    /** Returns the values of all fields. */
+    /** Returns the object's values for all selectable fields, in index order. */
     List<String> valuesOf(ObjectNode stored) {
         Map<StorageConversion, ObjectNode> converted = new HashMap<>();
         var values = new ArrayList<String>(columns.size());
@@ -66,8 +67,8 @@ public final class SelectableFieldIndex {
     }
 
     /**
-     * Converts the object; returns an empty one on failure, so that selectors on other fields still
-     * match.
+     * Converts a stored object to a served version. Returns an empty object on failure, so that
+     * selectors on other fields still work.
      */
     private static ObjectNode served(StorageConversion form, ObjectNode stored) {
         try {
@@ -79,7 +80,7 @@ public final class SelectableFieldIndex {
     }
 
     /**
-     * Returns the index of a version's field.
+     * Returns the position of a selectable field of the given API version.
      *
      * @throws IllegalArgumentException if the version has no such field
      */

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps a sink in sync with a key prefix of the store by listing once and then watching. After a
- * lost connection it resumes the watch, and relists only if the revision was compacted or a change
- * cannot be read yet.
+ * Keeps a {@link ChangeSink} in sync with a key prefix of the store by listing and then watching.
+ * After a lost connection it resumes the watch. It relists only if the revision was compacted or a
+ * value cannot be decrypted yet.
  */
 final class StoreReflector implements AutoCloseable {
 
@@ -30,13 +30,13 @@ final class StoreReflector implements AutoCloseable {
         long revision();
 
         /**
-         * Replaces the contents.
+         * Replaces the contents with the result of a list.
          *
-         * @throws StoreException if entries cannot be read yet; they are delivered again
+         * @throws StoreException if an entry cannot be read yet; the list is then repeated
          */
         void replace(long revision, List<Entry> entries);
 
-        /** Applies the events of one revision; throws like {@link #replace}. */
+        /** Applies the events of one revision. Throws in the same cases as {@link #replace}. */
         void apply(long revision, List<Event> events);
 
         void progressed(long revision);
@@ -135,8 +135,8 @@ final class StoreReflector implements AutoCloseable {
     }
 
     /**
-     * Receives the events of one watch. Events after its end are dropped, so that none is applied
-     * twice.
+     * Receives the events of one watch. Drops those that arrive after the watch has ended, so that
+     * no event is applied twice.
      */
     private final class WatchListener implements KeyValueStore.Listener {
         private volatile boolean ended;
@@ -150,8 +150,8 @@ final class StoreReflector implements AutoCloseable {
                 changeSink.apply(revision, events);
                 failures = 0;
             } catch (StoreException unreadable) {
-                // Relist instead of resuming, so that a slow encryption key fetch does not block
-                // other watches again.
+                // Relist instead of resuming: decrypting on the watch thread again could block
+                // other watches while the key is fetched.
                 listed = false;
                 failed(unreadable);
             }

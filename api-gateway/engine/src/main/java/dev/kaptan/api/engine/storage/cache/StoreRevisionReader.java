@@ -5,8 +5,8 @@ import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.service.concurrent.CoalescedCall;
 
 /**
- * Reads the store's current revision, once for all concurrent callers, and requests a progress
- * notification so that the watch caches reach that revision.
+ * Reads the store's current revision; concurrent callers share one request. Also requests a
+ * progress notification, so that the watch caches reach that revision.
  */
 public final class StoreRevisionReader {
 
@@ -30,7 +30,7 @@ public final class StoreRevisionReader {
         try {
             return current.get();
         } catch (StoreException e) {
-            // Callers share the failure, so each throws a new exception with its own stack trace.
+            // Wrap the exception, which concurrent callers share, to give each its own stack trace.
             throw StoreException.unavailable(String.valueOf(e.getMessage()), e);
         }
     }

@@ -18,7 +18,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * The latest state of one resource and its recent events, fed by a single store watch. Lists and
- * watches are served from memory; consistent ones only read the store's current revision.
+ * watches are served from memory. A consistent read fetches only the current revision from the
+ * store.
  */
 public final class WatchCache implements AutoCloseable {
 
@@ -27,7 +28,7 @@ public final class WatchCache implements AutoCloseable {
     private static final Duration PROGRESS_REQUEST_INTERVAL = Duration.ofMillis(100);
     private static final int RETRY_AFTER_SECONDS = 1;
 
-    /** The new state of a key; null if it was deleted. */
+    /** A change to one key; {@code current} is null if the key was deleted. */
     private record KeyChange(String key, @Nullable CachedObject current) {}
 
     /**
@@ -119,9 +120,9 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Returns the current state including all writes by this process. Authorization and admission
-     * rules are read this way, so they apply as soon as their write is acknowledged. Falls back to
-     * the state without those writes if the store's events do not arrive within three seconds.
+     * Returns the current state, including all writes by this process. Authorization and admission
+     * use it, so that a changed rule applies as soon as its write is acknowledged. If the writes do
+     * not reach the cache within three seconds, returns the state without them.
      */
     public CacheSnapshot withOwnWrites() {
         lock.lock();
@@ -149,9 +150,9 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Returns the current state once it has reached a revision.
+     * Waits until the cache has reached a revision, and returns the current state.
      *
-     * @throws ApiException Timeout ("Too large resource version") if it does not in time;
+     * @throws ApiException Timeout ("Too large resource version") if the wait times out;
      *     ServiceUnavailable if the cache is closed
      */
     public CacheSnapshot notOlderThan(long targetRevision) {
@@ -190,8 +191,8 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Waits until the cache reaches the revision: for three seconds if the store has not reached it
-     * either, otherwise for 30 seconds. Each page of the initial list resets the timeout.
+     * Waits until the cache reaches the revision. The timeout is three seconds, plus 30 seconds if
+     * the store has already reached it. Each page of the initial list resets the timeout.
      */
     private void await(long targetRevision) {
         requireOpen();
@@ -218,9 +219,7 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /**
-     * Fails if the cache is closed, because its resource has a new cache or is no longer served.
-     */
+    /** Fails if this cache was closed, which happens when its resource changes or is removed. */
     private void requireOpen() {
         if (closed) {
             throw ApiException.serviceUnavailable(
@@ -237,7 +236,7 @@ public final class WatchCache implements AutoCloseable {
         }
     }
 
-    /** Queries the store with the lock released. */
+    /** Returns whether the store has reached the revision, releasing the lock during the call. */
     private boolean storeHasReached(long targetRevision) {
         lock.unlock();
         try {
@@ -248,8 +247,8 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /**
-     * Requests progress again, with the lock released, in case a notification was lost with a
-     * connection.
+     * Requests another progress notification, in case one was lost when a connection failed.
+     * Releases the lock during the call.
      */
     private void requestProgress() {
         lock.unlock();
@@ -312,7 +311,10 @@ public final class WatchCache implements AutoCloseable {
         cacheWatcher.end();
     }
 
-    /** Runs a short function while no event can be applied. */
+    /**
+     * Calls a short function with the cache's revision, while holding the lock that blocks new
+     * events.
+     */
     long withRevision(ToLongFunction<LongSupplier> function) {
         lock.lock();
         try {
@@ -345,7 +347,8 @@ public final class WatchCache implements AutoCloseable {
         }
 
         /**
-         * Replaces the contents and ends all watches, because the events in between are unknown.
+         * Replaces the contents after a relist, and ends all watches because they may have missed
+         * events.
          */
         @Override
         public void replace(long listed, List<Entry> entries) {

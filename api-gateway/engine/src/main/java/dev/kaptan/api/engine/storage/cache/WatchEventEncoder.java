@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.storage.cache;
 
 import dev.kaptan.api.model.status.Status;
 
-/** Encodes watch events. Equal encoders produce equal bytes. */
+/** Encodes watch events. Encoders that are {@code equals} must produce the same bytes. */
 public interface WatchEventEncoder {
 
     byte[] frame(WatchEventType type, CachedObject object);

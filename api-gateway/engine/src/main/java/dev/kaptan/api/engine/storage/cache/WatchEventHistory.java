@@ -10,10 +10,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The recent events of a resource, with the state after each. Keeps the newest {@value #MIN_EVENTS}
- * events, and older ones for {@value #FRESH_SECONDS} seconds (upstream's {@code
- * eventFreshDuration}), up to {@value #MAX_EVENTS} in total. Keeps fewer under memory pressure. Not
- * thread-safe.
+ * The recent events of a resource, with the cache state after each. Always keeps the newest {@value
+ * #MIN_EVENTS} events, except under memory pressure. Keeps up to {@value #MAX_EVENTS} events for
+ * {@value #FRESH_SECONDS} seconds (upstream's {@code eventFreshDuration}). Not thread-safe.
  */
 final class WatchEventHistory {
 
@@ -32,9 +31,7 @@ final class WatchEventHistory {
     private CacheSnapshot start;
     private long bytes;
 
-    /**
-     * @param start the state before the first event
-     */
+    /** Creates an empty history that begins at the given state. */
     WatchEventHistory(CacheSnapshot start) {
         this.start = start;
     }
@@ -49,7 +46,7 @@ final class WatchEventHistory {
         return bytes;
     }
 
-    /** Adds an event and takes over the caller's reference to it. */
+    /** Adds an event. The history releases it later, so the caller must not. */
     void add(CacheEvent event, OrderStatisticTree<String, CachedObject> after, long nanoTime) {
         entries.addLast(new HistoryEntry(event, after, nanoTime));
         bytes += event.bytes();

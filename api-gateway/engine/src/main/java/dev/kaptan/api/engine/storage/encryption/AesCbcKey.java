@@ -9,8 +9,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 
 /**
- * Upstream's {@code aescbc} provider: a random 16-byte initialization vector, then the ciphertext.
- * It does not detect tampering, so it is meant for stores that already contain such values.
+ * Upstream's {@code aescbc} provider. A value is a random 16-byte initialization vector followed by
+ * the ciphertext. It does not detect tampering, so it is meant only for stores that already use it.
  */
 record AesCbcKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

@@ -12,9 +12,9 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Kaptan's own {@code aesgcmhkdf} provider. Every write uses its own data key and nonce, derived
- * from the key and 32 random bytes (HKDF, RFC 5869), as upstream does for KMS v2 (KEP-3299). There
- * is therefore no limit on writes per key.
+ * Kaptan's own {@code aesgcmhkdf} provider. Each write derives a new data key and nonce from the
+ * configured key and 32 random bytes (HKDF, RFC 5869), like upstream's KMS v2 (KEP-3299). A key can
+ * therefore encrypt any number of values.
  */
 record AesGcmHkdfKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

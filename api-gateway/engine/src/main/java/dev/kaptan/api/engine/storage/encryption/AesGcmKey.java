@@ -9,8 +9,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Upstream's {@code aesgcm} provider: a random 12-byte nonce, then the ciphertext. One key must not
- * encrypt more than 2^32 values, because a repeated nonce compromises it.
+ * Upstream's {@code aesgcm} provider. A value is a random 12-byte nonce followed by the ciphertext.
+ * One key must not encrypt more than 2^32 values, because a repeated nonce compromises the key.
  */
 record AesGcmKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

@@ -34,7 +34,7 @@ public final class EncryptionConfigEditor {
     private EncryptionConfigEditor() {}
 
     /**
-     * Returns the file for a new cluster, which encrypts Secrets and still reads unencrypted ones.
+     * Returns a new cluster's configuration, which encrypts Secrets but can read unencrypted ones.
      */
     public static String initialConfig(Instant now) {
         ObjectNode file = Json.object();
@@ -49,7 +49,7 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * Returns whether all encryption on write uses KMS plugins, which rotate their own keys.
+     * Returns whether only KMS plugins, which rotate their own keys, encrypt new writes.
      *
      * @throws IllegalArgumentException if the file is invalid
      */
@@ -95,8 +95,8 @@ public final class EncryptionConfigEditor {
     }
 
     /**
-     * Returns the file with keys from another file appended, so that values encrypted with them are
-     * readable.
+     * Returns the configuration with the needed keys from {@code other} appended, so that values
+     * encrypted with them are readable.
      *
      * @param needed key names as returned by {@link #keyNameOf}
      */
@@ -111,10 +111,7 @@ public final class EncryptionConfigEditor {
         return text(file);
     }
 
-    /**
-     * Returns the provider and name of the key that a stored value needs, or null if it is
-     * unencrypted.
-     */
+    /** Returns {@code provider/name} of the key that encrypted a value, or null for plaintext. */
     public static @Nullable String keyNameOf(byte[] stored) {
         return EncryptionProviderChain.isEncrypted(stored)
                 ? EncryptionProviderChain.keyName(stored)
@@ -142,14 +139,17 @@ public final class EncryptionConfigEditor {
     /**
      * The keys of one provider.
      *
-     * @param writes whether it is the first provider for its resources
+     * @param writes whether the provider is listed first and therefore encrypts writes
      */
     private record ProviderKeys(String provider, ArrayNode keys, boolean writes) {
         String name(int index) {
             return provider + "/" + Json.text(keys.get(index), "name");
         }
 
-        /** Adds the needed keys that are missing. Compares whole keys, because names may repeat. */
+        /**
+         * Copies the needed keys that this provider lacks. Compares the secrets too, because
+         * different keys may have the same name.
+         */
         void addKeysFrom(ProviderKeys source, Set<String> needed) {
             for (int i = 0; i < source.keys.size(); i++) {
                 var key = source.keys.get(i);

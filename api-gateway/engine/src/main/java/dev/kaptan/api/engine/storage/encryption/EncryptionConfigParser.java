@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * Parses upstream's <a
  * href="https://kubernetes.io/docs/reference/config-api/apiserver-config.v1/">EncryptionConfiguration</a>.
- * Error messages name the field and never contain a key.
+ * Error messages name the invalid field and never contain key material.
  */
 final class EncryptionConfigParser {
 
@@ -31,7 +31,9 @@ final class EncryptionConfigParser {
     }
 
     /**
-     * @throws IllegalArgumentException if the configuration is invalid; the message names the field
+     * Parses a configuration file.
+     *
+     * @throws IllegalArgumentException if it is invalid; the message names the field
      */
     static EncryptionRules parse(byte[] yaml, KmsPluginConnector plugins) {
         return read(Yaml.parseObject(yaml), plugins);

@@ -3,8 +3,9 @@ package dev.kaptan.api.engine.storage.encryption;
 import java.security.GeneralSecurityException;
 
 /**
- * One key of a provider, or all keys of a KMS plugin. If the cipher supports it, the context (the
- * object's storage key) is authenticated, so a value copied to another key cannot be decrypted.
+ * One key of a provider, or all keys of a KMS plugin. The {@code context} argument is the object's
+ * storage key. Ciphers that support it authenticate the context, so a value copied to another
+ * storage key cannot be decrypted.
  */
 public interface EncryptionKey {
 
@@ -23,9 +24,9 @@ public interface EncryptionKey {
     byte[] open(byte[] stored, int from, byte[] context) throws GeneralSecurityException;
 
     /**
-     * Returns whether a value that this key decrypts needs re-encryption.
+     * Returns whether a value encrypted with this key needs re-encryption.
      *
-     * @throws GeneralSecurityException if the value does not belong to this key
+     * @throws GeneralSecurityException if the value was not encrypted with this key
      */
     default boolean isStale(byte[] stored, int from) throws GeneralSecurityException {
         return false;
@@ -41,7 +42,7 @@ public interface EncryptionKey {
         return "";
     }
 
-    /** Returns whether the KMS plugin was unusable at the last call, without calling it again. */
+    /** Returns whether the last call to the KMS plugin failed. Does not call the plugin. */
     default boolean wasUnhealthy() {
         return false;
     }

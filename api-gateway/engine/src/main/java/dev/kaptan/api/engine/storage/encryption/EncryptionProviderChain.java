@@ -16,8 +16,8 @@ import java.util.List;
  *
  * @param writer the key that encrypts writes; null to store plaintext
  * @param keys the keys that decrypt reads, including {@code writer}
- * @param readsPlain whether plaintext values are accepted; if not, an attacker cannot inject one
- *     into the store
+ * @param readsPlain whether plaintext values are accepted on read, as with the {@code identity}
+ *     provider
  */
 record EncryptionProviderChain(
         @Nullable EncryptionKey writer, List<EncryptionKey> keys, boolean readsPlain) {
@@ -51,7 +51,9 @@ record EncryptionProviderChain(
         }
     }
 
-    /** Returns whether the value's key is configured, or the value is acceptable plaintext. */
+    /**
+     * Returns whether this chain has the key for the value or, for plaintext, accepts plaintext.
+     */
     boolean canDecrypt(byte[] stored) {
         return isEncrypted(stored)
                 ? keys.stream().anyMatch(key -> startsWith(stored, key.prefix()))

@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Maps resources to their encryption providers. Resources are named as in the file: {@code
- * secrets}, {@code deployments.apps}, {@code *.apps}, {@code *.} (the core group) or {@code *.*}.
+ * Maps resources to their encryption providers. Resources are named as in an
+ * EncryptionConfiguration: {@code secrets}, {@code deployments.apps}, {@code *.apps}, {@code *.}
+ * (the core group) or {@code *.*}.
  */
 record EncryptionRules(Map<String, EncryptionProviderChain> resources) {
 
@@ -46,7 +47,7 @@ record EncryptionRules(Map<String, EncryptionProviderChain> resources) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the wildcard for all resources in the same group. */
+    /** Returns the wildcard for the resource's API group, such as {@code *.apps}. */
     static String groupOf(String resource) {
         int dot = resource.indexOf('.');
         return dot < 0 ? "*." : "*" + resource.substring(dot);

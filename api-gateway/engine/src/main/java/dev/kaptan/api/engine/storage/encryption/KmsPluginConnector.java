@@ -13,7 +13,8 @@ public interface KmsPluginConnector {
     KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new PlaceholderKmsKey(name);
 
     /**
-     * Returns the key of a plugin, which need not be running yet. Equal settings yield equal keys.
+     * Returns the encryption key backed by a plugin, which need not be running yet. Equal arguments
+     * yield equal keys.
      *
      * @param name the provider name, which is part of every value's prefix
      * @param timeout the timeout per call

@@ -20,15 +20,15 @@ import java.util.function.Predicate;
 
 /**
  * Encrypts values according to a configuration file that may change at run time. The file is
- * checked at most once a second, and immediately if a value uses an unknown key because another
- * server reloaded first. An unreadable file is ignored. So is a file with a new, unresponsive KMS
- * plugin, unless a value needs that plugin.
+ * checked at most once a second. It is checked immediately if a value uses an unknown key, because
+ * another API server may have reloaded it first. The previous configuration stays in effect if the
+ * file is unreadable, or if it adds an unresponsive KMS plugin that no value needs yet.
  */
 public final class ReloadingEncryptionConfig implements ValueTransformer {
 
     /**
-     * The interval between checks of the file, during which a server may still write with the
-     * previous keys.
+     * The interval between checks of the configuration file. After a change, an API server may
+     * write with the previous keys for this long.
      */
     public static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
 
@@ -45,7 +45,9 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     public interface ReloadListener {
 
         /**
-         * @param usable whether the file's current keys are in effect
+         * Called after the configuration file has changed.
+         *
+         * @param usable whether the new configuration took effect
          */
         void changed(boolean usable);
     }
@@ -57,7 +59,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     private volatile LoadedConfig current;
     private String lastFailure = "";
 
-    /** The pending configuration whose new KMS plugins are being probed. */
+    /** A new configuration that takes effect once its added KMS plugins pass a health check. */
     private @Nullable LoadedConfig candidate;
 
     private ReloadingEncryptionConfig(
@@ -73,16 +75,19 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     }
 
     /**
-     * @throws IllegalArgumentException if the file is unusable; the message names the file and the
-     *     field
+     * Reads a configuration file without connecting to its KMS plugins.
+     *
+     * @throws IllegalArgumentException if the file is unreadable or invalid
      */
     public static ReloadingEncryptionConfig read(Path file) {
         return read(file, KmsPluginConnector.UNREACHABLE, usable -> {});
     }
 
     /**
-     * @throws IllegalArgumentException if the file is unusable; the message names the file and the
-     *     field
+     * Reads a configuration file.
+     *
+     * @throws IllegalArgumentException if it is unreadable or invalid; the message names the file
+     *     and the field
      */
     public static ReloadingEncryptionConfig read(
             Path file, KmsPluginConnector plugins, ReloadListener reloadListener) {
@@ -145,7 +150,9 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     }
 
     /**
-     * @param needed whether to activate new rules regardless of the health of their plugins
+     * Reloads the configuration file if it has changed.
+     *
+     * @param needed whether to activate the new rules without checking their KMS plugins' health
      */
     private synchronized void reload(Predicate<EncryptionRules> needed) {
         try {
@@ -177,7 +184,10 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
         }
     }
 
-    /** Probes the new plugins in the background, so that no write waits for them. */
+    /**
+     * Activates a configuration if its new KMS plugins are healthy. Runs in the background, so that
+     * writes do not wait.
+     */
     private void probeAndActivate(LoadedConfig next, Set<EncryptionKey> added) {
         boolean healthy = added.stream().allMatch(plugin -> plugin.failure().isEmpty());
         synchronized (this) {

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import javax.crypto.SecretKey;
 
 /**
- * Upstream's {@code secretbox} provider, which is NaCl's: a random 24-byte nonce, a Poly1305 tag
- * and the XSalsa20 ciphertext. The storage key is not authenticated.
+ * Upstream's {@code secretbox} provider (NaCl secretbox). A value consists of a random 24-byte
+ * nonce, a Poly1305 tag and the XSalsa20 ciphertext. The storage key is not authenticated.
  */
 record SecretboxKey(String prefix, SecretKey key, SecureRandom random) implements EncryptionKey {
 

@@ -31,9 +31,9 @@ public final class StorageReencryptor {
     private final Map<String, String> resourcesByPath = new HashMap<>();
 
     /**
-     * The result of a pass.
+     * The result of one scan of the store.
      *
-     * @param unreadable the objects that were skipped, each with its reason
+     * @param unreadable the objects that could not be read, each with the reason
      */
     public record ReencryptionResult(int rewritten, List<String> unreadable) {
         public ReencryptionResult {
@@ -53,7 +53,7 @@ public final class StorageReencryptor {
     }
 
     /**
-     * Scans all objects once, page by page.
+     * Scans all objects once and re-encrypts those that need it.
      *
      * @throws StoreException if the store does not respond
      */
@@ -74,7 +74,8 @@ public final class StorageReencryptor {
     }
 
     /**
-     * Returns the number of objects per key, named as in {@link EncryptionConfigEditor#keyNameOf}.
+     * Returns how many objects each encryption key has encrypted, by the key names of {@link
+     * EncryptionConfigEditor#keyNameOf}.
      */
     public Map<String, Integer> keyUsage() {
         var used = new TreeMap<String, Integer>();

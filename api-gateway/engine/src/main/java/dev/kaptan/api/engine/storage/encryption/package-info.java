@@ -1,6 +1,6 @@
 /**
- * Encryption at rest, configured by upstream's {@code EncryptionConfiguration}. Keys are never
- * stored in the store or logged.
+ * Encryption at rest, configured by upstream's {@code EncryptionConfiguration}. Encryption keys are
+ * never written to the store or logged.
  */
 @NullMarked
 package dev.kaptan.api.engine.storage.encryption;

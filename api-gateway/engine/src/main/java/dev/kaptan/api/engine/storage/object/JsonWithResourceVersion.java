@@ -16,18 +16,25 @@ public final class JsonWithResourceVersion {
 
     private final byte[] stored;
 
-    /** The offset at which {@code metadata} opens and the resourceVersion is inserted. */
+    /**
+     * The offset just inside the {@code metadata} object, where the resourceVersion is inserted.
+     */
     private final int open;
 
-    /** The offset of the remaining bytes, after any existing resourceVersion. */
+    /**
+     * The offset at which {@code stored} continues after the inserted resourceVersion, skipping any
+     * existing one.
+     */
     private final int rest;
 
     private final byte[] inserted;
 
     /**
-     * @param stored the object's JSON, never modified; a resourceVersion at the start of its
-     *     metadata is replaced
-     * @throws IllegalArgumentException if it has no metadata
+     * Wraps an object's JSON without copying it.
+     *
+     * @param stored never modified; a resourceVersion at the start of its metadata is replaced on
+     *     output
+     * @throws IllegalArgumentException if the JSON has no metadata
      */
     public JsonWithResourceVersion(byte[] stored, long revision) {
         this.stored = stored;
@@ -37,7 +44,9 @@ public final class JsonWithResourceVersion {
     }
 
     /**
-     * @throws IllegalArgumentException if the JSON has no metadata to hold a resourceVersion
+     * Checks that the JSON has a {@code metadata} object.
+     *
+     * @throws IllegalArgumentException if it has none
      */
     public static void requireMetadata(byte[] stored) {
         indexAfterMetadata(stored);
@@ -65,7 +74,7 @@ public final class JsonWithResourceVersion {
         out.write(stored, rest, stored.length - rest);
     }
 
-    /** Copies the full JSON into a larger array. */
+    /** Copies the JSON, including the resourceVersion, into {@code target} at an offset. */
     public void copyTo(byte[] target, int at) {
         System.arraycopy(stored, 0, target, at, open);
         System.arraycopy(inserted, 0, target, at + open, inserted.length);

@@ -26,8 +26,8 @@ public final class StoredJsonCodec {
     }
 
     /**
-     * Like {@link #toStore}, for objects written by clients. One object that is nested too deeply
-     * to be read inside a list or event would break all lists and watches.
+     * Like {@link #toStore}, but limits the nesting depth of an object from a client. An object too
+     * deep to be parsed inside a list or watch event would break all lists and watches.
      *
      * @throws ApiException BadRequest if the object is nested too deeply
      */

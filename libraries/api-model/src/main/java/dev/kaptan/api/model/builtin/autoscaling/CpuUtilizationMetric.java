@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** CPU utilization in percent, the only metric that {@code autoscaling/v1} has fields for. */
 final class CpuUtilizationMetric {
 
-    /** The target of an autoscaler that specifies no metric. */
+    /** The target CPU utilization of an autoscaler that specifies no metric. */
     static final int DEFAULT_PERCENT = 80;
 
     private CpuUtilizationMetric() {}
@@ -41,9 +41,9 @@ final class CpuUtilizationMetric {
     }
 
     /**
-     * Returns the percentage in a metric or its status, or null if it is not CPU utilization.
+     * Returns a metric's CPU utilization in percent, or null if it measures something else.
      *
-     * @param part {@code target} or {@code current}
+     * @param part {@code target} for a metric in the spec, {@code current} for one in the status
      */
     static @Nullable Integer percent(JsonNode metric, String part) {
         JsonNode value = Json.at(metric, "resource", part, "averageUtilization");

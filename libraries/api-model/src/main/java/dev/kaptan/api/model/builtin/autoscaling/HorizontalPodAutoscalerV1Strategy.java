@@ -13,8 +13,7 @@ import java.util.List;
 public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
 
     /**
-     * Defaults the CPU target like upstream's conversion, which takes the metrics annotation into
-     * account.
+     * Defaults the CPU target unless the metrics annotation lists other metrics, as upstream does.
      */
     @Override
     public void applyDefaults(ObjectNode autoscaler) {

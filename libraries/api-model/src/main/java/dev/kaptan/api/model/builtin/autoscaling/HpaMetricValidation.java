@@ -16,7 +16,7 @@ import java.util.Map;
 /** Validates the metrics of a HorizontalPodAutoscaler as upstream does. */
 final class HpaMetricValidation {
 
-    /** The one source field that each metric type requires. */
+    /** Maps each metric type to the field that a metric of that type must set. */
     private static final Map<String, String> SOURCES =
             Map.of(
                     "ContainerResource", "containerResource",

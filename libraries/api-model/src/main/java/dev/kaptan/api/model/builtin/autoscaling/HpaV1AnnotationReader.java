@@ -10,9 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Parses the annotations that {@code autoscaling/v1} clients write. Metrics may use the v1 format,
- * as upstream and old charts do, or the v2 format. No schema validates annotations, so only values
- * of the right type are accepted.
+ * Parses the annotations in which {@code autoscaling/v1} stores v2 fields. Metrics may be in the v1
+ * or the v2 format. This class checks value types itself, because annotations have no schema.
  */
 final class HpaV1AnnotationReader {
 

@@ -64,7 +64,10 @@ record HpaV1Conversion() implements StorageConversion {
         return served;
     }
 
-    /** Moves the first CPU metric into the v1 field and returns the remaining metrics. */
+    /**
+     * Moves the first CPU metric to {@code targetCPUUtilizationPercentage} and returns the other
+     * metrics.
+     */
     private static ArrayNode extractCpuTarget(ObjectNode spec) {
         ArrayNode others = Json.array();
         for (JsonNode metric : spec.path("metrics")) {
@@ -151,7 +154,7 @@ record HpaV1Conversion() implements StorageConversion {
         }
     }
 
-    /** Removes and parses the annotation. Invalid JSON is dropped, as upstream does. */
+    /** Removes an annotation and returns its parsed JSON. As upstream, ignores invalid JSON. */
     private static JsonNode fromAnnotation(ObjectNode object, String suffix) {
         ObjectNode annotations = Json.objectAt(object, "metadata", "annotations");
         if (annotations == null || !annotations.has(ANNOTATION + suffix)) {

@@ -19,9 +19,7 @@ public final class PersistentVolumeClaimValidation {
 
     private PersistentVolumeClaimValidation() {}
 
-    /**
-     * @param path the field path of the claim's spec
-     */
+    /** Validates a PersistentVolumeClaim's spec, which is at the given field path. */
     public static void validateSpec(JsonNode spec, String path, FieldErrors errors) {
         validateAccessModes(spec.path("accessModes"), path + ".accessModes", errors);
         validateSize(

@@ -1,6 +1,6 @@
 /**
- * Validation of PersistentVolumeClaim specs, standalone or embedded. This package does no binding
- * or provisioning.
+ * Validation of the spec of a PersistentVolumeClaim or a claim template. This package does no
+ * binding or provisioning.
  */
 @NullMarked
 package dev.kaptan.api.model.builtin.claim;

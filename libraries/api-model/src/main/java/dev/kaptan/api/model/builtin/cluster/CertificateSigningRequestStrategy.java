@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The strategy for CertificateSigningRequests, after upstream's registry/certificates. Admission
- * writes the requester into the spec.
+ * The strategy for CertificateSigningRequests, based on upstream's registry/certificates. Admission
+ * records the requesting user in the spec.
  */
 public final class CertificateSigningRequestStrategy extends StatusStrategy {
 
@@ -60,7 +60,10 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                     "signing",
                     "timestamping");
 
-    /** Parses and validates a certificate request, which this module cannot do itself. */
+    /**
+     * Validates a PEM certificate request. The caller supplies it, because this module cannot parse
+     * one.
+     */
     @FunctionalInterface
     public interface CsrValidator {
 
@@ -99,7 +102,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         KindStrategySupport.restoreField(request, old, "spec");
     }
 
-    /** A status update can set the certificate but cannot approve or deny the request. */
+    /** Restores the old Approved and Denied conditions, which a status update cannot change. */
     @Override
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForStatusUpdate(request, old);

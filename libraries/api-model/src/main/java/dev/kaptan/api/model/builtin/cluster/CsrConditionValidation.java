@@ -27,7 +27,7 @@ final class CsrConditionValidation {
         return Json.objectsAt(request, "status", "conditions");
     }
 
-    /** Returns whether the condition is one that the {@code approval} subresource writes. */
+    /** Returns whether the condition's type is Approved or Denied. */
     static boolean isApprovalDecision(ObjectNode condition) {
         String type = type(condition);
         return type.equals(APPROVED) || type.equals(DENIED);
@@ -38,8 +38,8 @@ final class CsrConditionValidation {
     }
 
     /**
-     * @param old the stored request; if its conditions are already invalid, only their removal is
-     *     rejected
+     * Validates the conditions of an updated request. If the stored conditions are already invalid,
+     * checks only that no Approved, Denied or Failed condition is removed.
      */
     static void validate(ObjectNode request, ObjectNode old, FieldErrors errors) {
         var before = new FieldErrors();

@@ -11,12 +11,12 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy for Leases. Updates always compare the resourceVersion, so that two holders cannot
- * overwrite each other.
+ * The strategy for Leases. Updates require a resourceVersion, so that two clients cannot both
+ * acquire a Lease.
  */
 public final class LeaseStrategy implements KindStrategy {
 
-    /** As in upstream, the spec is always present, even if the client omits it. */
+    /** Adds an empty spec if the client omits it, as upstream does. */
     @Override
     public void applyDefaults(ObjectNode lease) {
         Json.ensureObject(lease, "spec");

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The strategy for Nodes, after upstream's registry/core/node. A Node keeps the status that it
- * registers with.
+ * The strategy for Nodes, based on upstream's registry/core/node. Unlike other kinds, a Node can be
+ * created with a status.
  */
 public final class NodeStrategy implements KindStrategy {
 

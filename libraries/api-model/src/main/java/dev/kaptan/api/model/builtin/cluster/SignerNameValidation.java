@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 final class SignerNameValidation {
 
-    /** The length of a domain, a slash, a namespace, a dot and a resource name. */
+    /** The maximum length of a signer name of the form {@code domain/namespace.name}. */
     private static final int MAX_LENGTH = 253 + 1 + 63 + 1 + 253;
 
     private static final int MAX_DOMAIN_LENGTH = 253;

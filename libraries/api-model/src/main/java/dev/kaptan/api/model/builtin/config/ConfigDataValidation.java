@@ -14,7 +14,7 @@ import java.util.Map;
 /** Validation shared by ConfigMaps and Secrets: keys, size and immutability. */
 final class ConfigDataValidation {
 
-    /** Upstream's limit on the total size of all values: 1 MiB. */
+    /** Upstream's limit on the total size of the values in a ConfigMap or Secret. */
     static final long MAX_BYTES = 1024 * 1024;
 
     private ConfigDataValidation() {}

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for ConfigMaps, after upstream's registry/core/configmap. */
+/** The strategy for ConfigMaps, based on upstream's registry/core/configmap. */
 public final class ConfigMapStrategy implements KindStrategy {
 
     @Override

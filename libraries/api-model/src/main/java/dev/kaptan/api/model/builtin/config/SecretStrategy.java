@@ -14,12 +14,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** The strategy for Secrets, after upstream's registry/core/secret. */
+/** The strategy for Secrets, based on upstream's registry/core/secret. */
 public final class SecretStrategy implements KindStrategy {
 
     private static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
 
-    /** {@code stringData} is write-only: it overwrites {@code data} and is never stored. */
+    /** Merges {@code stringData} into {@code data}. {@code stringData} itself is never stored. */
     @Override
     public void applyDefaults(ObjectNode secret) {
         if (!(secret.get("stringData") instanceof ObjectNode texts)) {

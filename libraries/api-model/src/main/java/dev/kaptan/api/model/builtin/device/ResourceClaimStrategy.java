@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for ResourceClaims, after upstream's registry/resource/resourceclaim. */
+/** The strategy for ResourceClaims, based on upstream's registry/resource/resourceclaim. */
 public final class ResourceClaimStrategy extends StatusStrategy {
 
     @Override

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy for ResourceClaimTemplates, after upstream's
+ * The strategy for ResourceClaimTemplates, based on upstream's
  * registry/resource/resourceclaimtemplate.
  */
 public final class ResourceClaimTemplateStrategy implements KindStrategy {

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class ResourceClaimValidation {
 
-    /** Upstream's limits on list sizes, which bound the scheduler's work. */
+    /** Upstream's limit on the length of lists in a ResourceClaim's spec. */
     private static final int MAX_ITEMS = 32;
 
     private static final int MAX_ALTERNATIVES = 8;
@@ -24,7 +24,7 @@ final class ResourceClaimValidation {
 
     private final FieldErrors errors = new FieldErrors();
 
-    /** Names of requests, and of alternatives as {@code request/alternative}. */
+    /** The names of the device requests, and of their subrequests as {@code request/subrequest}. */
     private final Set<String> names = new HashSet<>();
 
     private ResourceClaimValidation() {}

@@ -41,8 +41,9 @@ public final class CoreEventStrategy implements KindStrategy {
     }
 
     /**
-     * Requires an Event without {@code eventTime} to be in its object's namespace. Events about
-     * cluster-scoped objects must be in {@code default} or {@code kube-system}.
+     * Validates an Event's namespace. An Event about a cluster-scoped object must be in {@code
+     * default} or {@code kube-system}. Any other Event without {@code eventTime} must be in the
+     * involved object's namespace.
      */
     static List<Cause> validateNamespace(ObjectNode event, String referenceField) {
         var errors = new FieldErrors();

@@ -40,7 +40,7 @@ final class AdmissionPolicyValidation {
                 Json.objectsAt(spec, "matchConditions"), "spec.matchConditions", errors);
     }
 
-    /** Validates a binding's spec, except for its actions. */
+    /** Validates a policy binding's spec, except for {@code validationActions}. */
     static void validateBinding(JsonNode spec, FieldErrors errors) {
         String policy = Json.text(spec, "policyName");
         errors.requireValidName("spec.policyName", policy, NameValidation::dnsSubdomain);
@@ -50,7 +50,7 @@ final class AdmissionPolicyValidation {
         validateMatchResources(spec.path("matchResources"), "spec.matchResources", errors);
     }
 
-    /** Rejects DELETE, which has no object to mutate. */
+    /** Rejects rules that match DELETE, because a delete request has no object to mutate. */
     static void validateMutatingOperations(JsonNode match, String path, FieldErrors errors) {
         for (ObjectNode rule : Json.objectsAt(match, "resourceRules")) {
             for (JsonNode operation : rule.path("operations")) {

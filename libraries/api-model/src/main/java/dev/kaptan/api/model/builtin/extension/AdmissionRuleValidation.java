@@ -21,6 +21,8 @@ final class AdmissionRuleValidation {
     private AdmissionRuleValidation() {}
 
     /**
+     * Validates one rule.
+     *
      * @param path the field path of the rule, with a trailing dot
      */
     static void validate(ObjectNode rule, String path, FieldErrors errors) {
@@ -90,8 +92,8 @@ final class AdmissionRuleValidation {
             String text = resources.get(i).asString("");
             int slash = text.indexOf('/');
             if (slash < 0) {
-                // As upstream, only the last resource without a subresource is checked against the
-                // wildcard.
+                // Overwrite the flag: upstream checks only the last entry without a subresource for
+                // overlap with "*".
                 plain = !text.equals("*");
                 continue;
             }

@@ -15,8 +15,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * The strategy for APIServices. Each registers an API group version that either this server or a
- * Service serves. Local APIServices are available from creation.
+ * The strategy for APIServices. An APIService without a Service reference is local, which means
+ * that this server serves its API group version. It is Available as soon as it is created.
  */
 public final class ApiServiceStrategy extends StatusStrategy {
 

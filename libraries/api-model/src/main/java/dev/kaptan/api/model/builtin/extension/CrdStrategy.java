@@ -66,7 +66,7 @@ public final class CrdStrategy extends SpecStatusStrategy {
         rules.recordStorageVersion(crd);
     }
 
-    /** Restores only the spec, because finalizers are removed through status updates. */
+    /** Restores the old spec but not the metadata, because status updates remove CRD finalizers. */
     @Override
     public void prepareForStatusUpdate(ObjectNode crd, ObjectNode old) {
         KindStrategySupport.restoreField(crd, old, "spec");

@@ -139,8 +139,8 @@ final class FlowSchemaRuleValidation {
     }
 
     /**
-     * Requires a non-empty list in which a wildcard stands alone. Returns whether it has specific
-     * entries.
+     * Validates that a list is not empty and that "*" is its only entry if present. Returns whether
+     * the list has entries and no "*".
      */
     private static boolean validateWildcardList(
             JsonNode values, String path, String missing, String things, FieldErrors errors) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for FlowSchemas, after upstream's registry/flowcontrol/flowschema. */
+/** The strategy for FlowSchemas, based on upstream's registry/flowcontrol/flowschema. */
 public final class FlowSchemaStrategy extends SpecStatusStrategy {
 
     private static final long MAX_PRECEDENCE = 10_000;

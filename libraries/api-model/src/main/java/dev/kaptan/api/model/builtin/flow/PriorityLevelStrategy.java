@@ -11,14 +11,14 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy for PriorityLevelConfigurations, after upstream's
+ * The strategy for PriorityLevelConfigurations, based on upstream's
  * registry/flowcontrol/prioritylevelconfiguration.
  */
 public final class PriorityLevelStrategy extends SpecStatusStrategy {
 
     private static final String EXEMPT = "exempt";
 
-    /** The size of the hash that assigns a flow to its queues. */
+    /** The number of hash bits available for shuffle sharding, which assigns flows to queues. */
     private static final int HASH_BITS = 60;
 
     private static final long MAX_QUEUES = 10_000_000;

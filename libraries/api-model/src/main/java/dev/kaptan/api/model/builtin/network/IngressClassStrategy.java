@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for IngressClasses, after upstream's registry/networking/ingressclass. */
+/** The strategy for IngressClasses, based on upstream's registry/networking/ingressclass. */
 public final class IngressClassStrategy extends GenerationStrategy {
 
     private static final String CONTROLLER = "spec.controller";

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for Ingresses, after upstream's registry/networking/ingress. */
+/** The strategy for Ingresses, based on upstream's registry/networking/ingress. */
 public final class IngressStrategy extends SpecStatusStrategy {
 
     private static final List<String> PATH_TYPES =
@@ -129,7 +129,9 @@ public final class IngressStrategy extends SpecStatusStrategy {
     }
 
     /**
-     * @param path the backend's field path, where upstream reports a missing port
+     * Validates the Service port of an Ingress backend.
+     *
+     * @param path the field path of the backend, not of the port
      */
     private static void validatePort(JsonNode port, String path, FieldErrors errors) {
         String place = path + ".service.port";

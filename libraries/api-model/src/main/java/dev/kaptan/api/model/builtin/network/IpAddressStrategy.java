@@ -13,10 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/**
- * The strategy for IPAddresses (KEP-1880). Each is named after the address that is allocated to its
- * parent object.
- */
+/** The strategy for IPAddresses (KEP-1880). An IPAddress's name is the allocated IP. */
 public final class IpAddressStrategy implements KindStrategy {
 
     private static final String PARENT = "spec.parentRef";

@@ -15,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for NetworkPolicies, after upstream's registry/networking/networkpolicy. */
+/** The strategy for NetworkPolicies, based on upstream's registry/networking/networkpolicy. */
 public final class NetworkPolicyStrategy extends GenerationStrategy {
 
     private static final List<String> TYPES = List.of("Egress", "Ingress");
 
     /**
      * Defaults {@code policyTypes} to Ingress, plus Egress if there are egress rules. A policy
-     * without a spec isolates its whole namespace.
+     * without a spec therefore denies all ingress in its namespace.
      */
     @Override
     public void applyDefaults(ObjectNode policy) {

@@ -12,7 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for ServiceCIDRs (KEP-1880), after upstream's registry/networking/servicecidr. */
+/**
+ * The strategy for ServiceCIDRs (KEP-1880), based on upstream's registry/networking/servicecidr.
+ */
 public final class ServiceCidrStrategy extends SpecStatusStrategy {
 
     private static final String PATH = "spec.cidrs";

@@ -16,8 +16,9 @@ final class ContainerPortValidation {
     private ContainerPortValidation() {}
 
     /**
-     * @param hostPorts the host ports of the preceding containers, to which this container's are
-     *     added
+     * Validates a container's ports, and adds its host ports to {@code hostPorts}.
+     *
+     * @param hostPorts the host ports of the Pod's preceding containers
      */
     static void validate(
             ObjectNode container,

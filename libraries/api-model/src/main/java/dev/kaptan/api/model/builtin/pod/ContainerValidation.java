@@ -25,7 +25,9 @@ final class ContainerValidation {
     }
 
     /**
-     * @param names the names of the preceding containers, to which this container's name is added
+     * Validates the container, and adds its name to {@code names}.
+     *
+     * @param names the names of the Pod's preceding containers
      * @param volumes the names of the Pod's volumes
      */
     void validate(Set<String> names, Set<String> volumes) {

@@ -58,8 +58,10 @@ final class DownwardApiValidation {
     private DownwardApiValidation() {}
 
     /**
-     * @param allowed the fields allowed in this context; single labels and annotations are always
-     *     allowed
+     * Validates a {@code fieldRef}.
+     *
+     * @param allowed the allowed field paths; {@code metadata.labels['key']} and {@code
+     *     metadata.annotations['key']} are always allowed
      */
     static void validateFieldRef(
             JsonNode reference, Set<String> allowed, String path, FieldErrors errors) {
@@ -86,6 +88,8 @@ final class DownwardApiValidation {
     }
 
     /**
+     * Validates a {@code resourceFieldRef}.
+     *
      * @param inVolume whether the reference is in a volume, where the container name is required
      */
     static void validateResourceFieldRef(

@@ -17,7 +17,7 @@ public final class NodeSelectorValidation {
 
     private NodeSelectorValidation() {}
 
-    /** Validates a required node selector. */
+    /** Validates the {@code required} node selector of a node affinity. */
     public static void validateRequired(JsonNode selector, String path, FieldErrors errors) {
         List<ObjectNode> terms = Json.objectsAt(selector, "nodeSelectorTerms");
         if (selector.isMissingNode()) {

@@ -28,7 +28,7 @@ final class PodCreateValidation {
         return errors.causes();
     }
 
-    /** Rejects image names with surrounding whitespace, which only templates may have. */
+    /** Rejects image names with surrounding whitespace, which only Pod templates may have. */
     private static void validateImages(ObjectNode pod, FieldErrors errors) {
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> containers = Json.objectsAt(pod, "spec", list);

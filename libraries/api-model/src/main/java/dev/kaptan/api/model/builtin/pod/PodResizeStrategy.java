@@ -82,8 +82,8 @@ final class PodResizeStrategy implements SubresourceStrategy {
     }
 
     /**
-     * Returns whether the kubelet supports resizing, which it shows by reporting running
-     * containers' resources.
+     * Returns whether the kubelet supports resizing. Such a kubelet reports {@code resources} in
+     * the status of running containers.
      */
     private static boolean nodeCanResize(ObjectNode pod) {
         return Json.objectsAt(pod, "status", "containerStatuses").stream()

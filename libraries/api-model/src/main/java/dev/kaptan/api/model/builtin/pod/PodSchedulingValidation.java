@@ -113,7 +113,7 @@ final class PodSchedulingValidation {
     }
 
     /**
-     * Validates the constraints. As upstream, a duplicate is reported at its earlier occurrence.
+     * Validates topology spread constraints. As upstream, reports the earlier of two duplicates.
      */
     private static void validateTopologySpread(
             List<ObjectNode> constraints, String path, FieldErrors errors) {

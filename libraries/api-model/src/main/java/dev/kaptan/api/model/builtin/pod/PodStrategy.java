@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for Pods, after upstream's registry/core/pod. */
+/** The strategy for Pods, based on upstream's registry/core/pod. */
 public final class PodStrategy implements KindStrategy {
 
     @Override

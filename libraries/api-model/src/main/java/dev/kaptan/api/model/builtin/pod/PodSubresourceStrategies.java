@@ -26,8 +26,8 @@ final class PodSubresourceStrategies {
     }
 
     /**
-     * Returns the spec errors that the old Pod did not have, because a Pod may predate a validation
-     * rule.
+     * Returns the spec errors that the old Pod did not have. Existing errors are tolerated, because
+     * the Pod may predate a validation rule.
      */
     static List<Cause> newErrors(ObjectNode pod, ObjectNode old) {
         List<Cause> now = specErrors(pod);

@@ -119,7 +119,10 @@ final class PodUpdateValidation {
         }
     }
 
-    /** Copies the mutable fields from {@code old} to {@code spec}. */
+    /**
+     * Copies the mutable fields from {@code old} to {@code spec}, so that any remaining difference
+     * is forbidden.
+     */
     private static void revertMutableFields(ObjectNode spec, ObjectNode old) {
         for (String list : List.of("containers", "initContainers")) {
             List<ObjectNode> containers = Json.objectsAt(spec, list);

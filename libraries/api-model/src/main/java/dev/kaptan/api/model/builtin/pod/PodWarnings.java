@@ -27,6 +27,8 @@ public final class PodWarnings {
     private PodWarnings() {}
 
     /**
+     * Returns the warnings for a Pod spec.
+     *
      * @param path the field path of the spec: {@code spec} or {@code spec.template.spec}
      */
     public static List<String> of(JsonNode spec, String path) {

@@ -42,9 +42,9 @@ final class ProbeValidation {
     }
 
     /**
-     * A hook must not sleep longer than the Pod's termination grace period.
+     * Rejects lifecycle hooks that sleep longer than the Pod's termination grace period.
      *
-     * @param grace in seconds
+     * @param grace the grace period in seconds
      */
     static void validateSleepHooks(
             ObjectNode container, String path, long grace, FieldErrors errors) {

@@ -13,9 +13,7 @@ final class SecurityContextValidation {
 
     private SecurityContextValidation() {}
 
-    /**
-     * @param context the {@code securityContext} of a Pod or a container
-     */
+    /** Validates the {@code securityContext} of a Pod or a container. */
     static void validate(JsonNode context, String path, FieldErrors errors) {
         for (String id : List.of("runAsUser", "runAsGroup", "fsGroup")) {
             validateId(context.path(id), path + "." + id, errors);

@@ -25,6 +25,8 @@ final class VolumeDeviceValidation {
     }
 
     /**
+     * Validates a container's {@code volumeDevices}.
+     *
      * @param volumes the names of all of the Pod's volumes
      * @param claimed the result of {@link #claimBackedVolumes}
      */

@@ -14,13 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The strategy for LimitRanges, after upstream's registry/core/limitrange. */
+/** The strategy for LimitRanges, based on upstream's registry/core/limitrange. */
 public final class LimitRangeStrategy implements KindStrategy {
 
     private static final String CLAIM = "PersistentVolumeClaim";
     private static final List<String> TYPES = List.of("Container", CLAIM, "Pod");
 
-    /** Field pairs in which the first must not exceed the second. */
+    /** Pairs of LimitRange fields in which the first value must not exceed the second. */
     private static final List<List<String>> ORDERED =
             List.of(
                     List.of("min", "max"),
@@ -36,8 +36,8 @@ public final class LimitRangeStrategy implements KindStrategy {
     }
 
     /**
-     * A container's default limit defaults to the maximum. Its default request defaults to that
-     * limit, or else to the minimum.
+     * Completes the limits of type Container: {@code default} falls back to {@code max}, and {@code
+     * defaultRequest} falls back to {@code default} and then to {@code min}.
      */
     @Override
     public void applyDefaults(ObjectNode range) {

@@ -12,13 +12,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for PodDisruptionBudgets, after upstream's registry/policy/poddisruptionbudget. */
+/**
+ * The strategy for PodDisruptionBudgets, based on upstream's registry/policy/poddisruptionbudget.
+ */
 public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
 
     private static final List<String> COUNTS =
             List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods");
 
-    /** As in upstream, the spec is always present, even if the client omits it. */
+    /** Adds an empty spec if the client omits it, as upstream does. */
     @Override
     public void applyDefaults(ObjectNode budget) {
         Json.ensureObject(budget, "spec");

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for ResourceQuotas, after upstream's registry/core/resourcequota. */
+/** The strategy for ResourceQuotas, based on upstream's registry/core/resourcequota. */
 public final class ResourceQuotaStrategy extends StatusStrategy {
 
     private static final List<String> SCOPES =
@@ -26,7 +26,7 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
                     "Terminating",
                     "VolumeAttributesClass");
 
-    /** Scopes whose selectors take values. */
+    /** The quota scopes whose {@code scopeSelector} expressions may have values. */
     private static final List<String> SCOPES_WITH_VALUES =
             List.of("PriorityClass", "VolumeAttributesClass");
 
@@ -54,7 +54,7 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
         return errors.causes();
     }
 
-    /** Upstream's error paths omit the list index. */
+    /** Validates one {@code scopeSelector} expression. As upstream, error paths omit its index. */
     private static void validateScopeExpression(ObjectNode expression, FieldErrors errors) {
         String path = "spec.scopeSelector.matchExpressions";
         String scope = expression.path("scopeName").asString("");

@@ -11,7 +11,7 @@ final class AllocatedFieldPreserver {
 
     private AllocatedFieldPreserver() {}
 
-    /** Copies the omitted allocated fields from {@code old} into {@code spec}. */
+    /** Copies the allocated IPs and node ports from {@code old} if {@code spec} omits them. */
     static void carryOver(ObjectNode spec, ObjectNode old) {
         if (hasClusterIp(spec) && hasClusterIp(old)) {
             List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")

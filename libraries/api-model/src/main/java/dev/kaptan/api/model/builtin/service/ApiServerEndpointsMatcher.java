@@ -5,9 +5,8 @@ import dev.kaptan.api.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Identifies the endpoints of the {@code default/kubernetes} Service, which the API servers write.
- * A server that listens on loopback publishes a loopback address there, which upstream would
- * reject.
+ * Identifies the endpoints of the {@code default/kubernetes} Service. They may contain a loopback
+ * IP, which upstream would reject, because the API server may listen on loopback.
  */
 final class ApiServerEndpointsMatcher {
 

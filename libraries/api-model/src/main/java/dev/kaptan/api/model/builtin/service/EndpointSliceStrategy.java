@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** The strategy for EndpointSlices, after upstream's registry/discovery/endpointslice. */
+/** The strategy for EndpointSlices, based on upstream's registry/discovery/endpointslice. */
 public final class EndpointSliceStrategy implements KindStrategy {
 
     private static final int MAX_ENDPOINTS = 1000;

@@ -22,10 +22,7 @@ final class LoadBalancerStatusRules {
         return Json.objectsAt(service, "status", "loadBalancer", "ingress");
     }
 
-    /**
-     * {@code ipMode} defaults to VIP: the load balancer does not rewrite the destination of packets
-     * (KEP-1860).
-     */
+    /** Defaults {@code ipMode} to VIP, in which packets keep the load balancer's IP (KEP-1860). */
     static void applyDefaults(ObjectNode service) {
         if (isLoadBalancer(service)) {
             ingress(service).stream()

@@ -12,7 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy for Services, after upstream's registry/core/service, without address allocation.
+ * The strategy for Services, based on upstream's registry/core/service. It does not allocate IPs or
+ * node ports.
  */
 public final class ServiceStrategy implements KindStrategy {
 

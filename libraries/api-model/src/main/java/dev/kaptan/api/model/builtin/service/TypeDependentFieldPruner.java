@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Drops the fields that a Service's new type does not support, so that an update needs to change
- * only the type. As in upstream's {@code dropTypeDependentFields}, a field that the same update
- * changes is kept and fails validation.
+ * Drops the fields that a Service's new type does not support, so that a client can change only
+ * {@code spec.type}. As in upstream's {@code dropTypeDependentFields}, a field that the update also
+ * modifies is kept and then fails validation.
  */
 final class TypeDependentFieldPruner {
     private static final String BALANCER = "LoadBalancer";

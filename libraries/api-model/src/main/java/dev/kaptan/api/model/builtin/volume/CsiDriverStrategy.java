@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** The strategy for CSIDrivers, after upstream's registry/storage/csidriver. */
+/** The strategy for CSIDrivers, based on upstream's registry/storage/csidriver. */
 public final class CsiDriverStrategy extends GenerationStrategy {
 
     private static final int MAX_NAME_LENGTH = 63;

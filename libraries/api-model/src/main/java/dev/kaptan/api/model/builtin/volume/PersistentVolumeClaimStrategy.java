@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The strategy for PersistentVolumeClaims, after upstream's registry/core/persistentvolumeclaim.
+ * The strategy for PersistentVolumeClaims, based on upstream's registry/core/persistentvolumeclaim.
  */
 public final class PersistentVolumeClaimStrategy extends StatusStrategy {
 
@@ -34,7 +34,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         if (claim.get("spec") instanceof ObjectNode spec) {
             JsonNode before = old.path("spec");
             if (!before.has("dataSource") && !before.has("dataSourceRef")) {
-                // Drop it as on create, so that a client can resubmit its original manifest.
+                // Drop an unsupported dataSource as create did, so that a client can resubmit its
+                // original manifest.
                 PvcDataSourceNormalizer.dropUnknown(spec);
             }
             PvcDataSourceNormalizer.align(spec);
@@ -76,8 +77,8 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     }
 
     /**
-     * Returns the immutable part of a spec. The binder may set the volume name once, and the
-     * storage class of a claim that predates the default class (KEP-3333).
+     * Returns the spec without the fields that this update may change. For example, an unset {@code
+     * volumeName} or {@code storageClassName} may be set once (KEP-3333).
      */
     private static JsonNode immutableFields(ObjectNode claim, ObjectNode old, boolean bound) {
         ObjectNode spec = Json.object();

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for PersistentVolumes, after upstream's registry/core/persistentvolume. */
+/** The strategy for PersistentVolumes, based on upstream's registry/core/persistentvolume. */
 public final class PersistentVolumeStrategy extends StatusStrategy {
 
     /** The spec fields that are not volume sources. */

@@ -21,8 +21,8 @@ final class PvcDataSourceNormalizer {
     private PvcDataSourceNormalizer() {}
 
     /**
-     * Drops a {@code dataSource} that is neither a claim nor a snapshot, as upstream always has.
-     * Modifies {@code spec}.
+     * Removes a {@code dataSource} that is neither a claim nor a snapshot from {@code spec}, as
+     * upstream does.
      */
     static void dropUnknown(ObjectNode spec) {
         JsonNode source = spec.path(OLD);
@@ -38,7 +38,7 @@ final class PvcDataSourceNormalizer {
         }
     }
 
-    /** Copies whichever field is set to the one that is missing. Modifies {@code spec}. */
+    /** Copies {@code dataSource} to {@code dataSourceRef}, or the reverse, if only one is set. */
     static void align(ObjectNode spec) {
         if (!Json.text(spec, NEW, "namespace").isEmpty()) {
             return; // the old field cannot name another namespace

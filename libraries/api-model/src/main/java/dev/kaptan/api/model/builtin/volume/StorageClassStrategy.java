@@ -37,7 +37,7 @@ public final class StorageClassStrategy implements KindStrategy {
         return errors.causes();
     }
 
-    /** Returns the values of each label and reports duplicates. */
+    /** Returns a topology term's allowed values by label key, and reports duplicates. */
     private static Map<String, Set<String>> values(
             ObjectNode topology, String path, FieldErrors errors) {
         var byKey = new HashMap<String, Set<String>>();

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for VolumeAttachments, after upstream's registry/storage/volumeattachment. */
+/** The strategy for VolumeAttachments, based on upstream's registry/storage/volumeattachment. */
 public final class VolumeAttachmentStrategy extends StatusStrategy {
 
     private static final String SOURCE = "spec.source";

@@ -14,12 +14,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/** The strategy for CronJobs, after upstream's registry/batch/cronjob. */
+/** The strategy for CronJobs, based on upstream's registry/batch/cronjob. */
 public final class CronJobStrategy extends SpecStatusStrategy {
 
     /**
-     * A Job's name is its CronJob's name plus a hyphen and ten digits, and is limited to 63
-     * characters.
+     * Leaves space for the hyphen and ten digits that are appended to form a 63-character Job name.
      */
     private static final int MAX_NAME_LENGTH = 52;
 

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
-/** The strategy for DaemonSets, after upstream's registry/apps/daemonset. */
+/** The strategy for DaemonSets, based on upstream's registry/apps/daemonset. */
 public final class DaemonSetStrategy extends WorkloadStrategy {
 
     private static final String ROLLING = "spec.updateStrategy.rollingUpdate";

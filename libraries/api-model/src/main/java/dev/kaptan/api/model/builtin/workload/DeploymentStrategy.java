@@ -6,7 +6,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The strategy for Deployments, after upstream's registry/apps/deployment. */
+/** The strategy for Deployments, based on upstream's registry/apps/deployment. */
 public final class DeploymentStrategy extends WorkloadStrategy {
 
     private static final String STRATEGY = "spec.strategy";

@@ -11,7 +11,7 @@ final class JobDefaults {
 
     private JobDefaults() {}
 
-    /** Applies the defaults for Jobs, which CronJob templates do not get. Modifies {@code spec}. */
+    /** Applies the defaults that Jobs get but CronJob templates do not. Modifies {@code spec}. */
     static void applyToJob(ObjectNode spec) {
         if (!spec.has("completions") && !spec.has("parallelism")) {
             spec.put("completions", 1);

@@ -41,15 +41,16 @@ final class JobSelectorRules {
     }
 
     /**
-     * The selector must match the Job's Pods, and must be the generated one unless it is manual.
+     * Requires the selector to match the template and, unless {@code manualSelector} is true, to be
+     * the generated one.
      */
     static void validate(ObjectNode job, FieldErrors errors) {
         validate(job, true, errors);
     }
 
     /**
-     * Like {@link #validate}, but only if the update changes the selector or the template labels.
-     * This lets finalizers be removed from a Job that predates the check.
+     * Like {@link #validate}, but only if the update changes the selector or the template labels. A
+     * stored Job that fails validation can thus still have its finalizers removed.
      */
     static void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
         JsonNode before = labels(old);

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 
-/** Validates a Job spec, standalone or embedded, as upstream does. */
+/** Validates the spec of a Job or of a CronJob's Job template as upstream does. */
 final class JobSpecValidation {
 
     private static final long MAX_INDEXED_PARALLELISM = 100_000;
@@ -91,7 +91,7 @@ final class JobSpecValidation {
         }
     }
 
-    /** Validates the name of an external controller (KEP-4368). */
+    /** Validates {@code spec.managedBy}, which names an external Job controller (KEP-4368). */
     private static void validateManagedBy(JsonNode controller, String path, FieldErrors errors) {
         String name = controller.asString("");
         if (controller.isMissingNode()) {

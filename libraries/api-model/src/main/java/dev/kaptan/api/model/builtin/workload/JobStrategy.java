@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The strategy for Jobs, after upstream's registry/batch/job. */
+/** The strategy for Jobs, based on upstream's registry/batch/job. */
 public final class JobStrategy extends SpecStatusStrategy {
 
     private static final List<String> IMMUTABLE =
@@ -35,8 +35,8 @@ public final class JobStrategy extends SpecStatusStrategy {
     }
 
     /**
-     * Gives a Job without labels its template's label map. As upstream, the map is shared, so the
-     * Job also gets the generated labels.
+     * Makes a Job without labels share its Pod template's label map. As upstream, the Job therefore
+     * also gets the labels that are later generated for the template.
      */
     private static void shareLabels(ObjectNode job) {
         JsonNode labels = Json.at(job, "spec", "template", "metadata", "labels");
@@ -45,9 +45,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         }
     }
 
-    /**
-     * Defaults the Job's labels from the template's generated labels, then stops sharing the map.
-     */
+    /** Gives a Job without labels its own copy of the Pod template's final labels. */
     @Override
     public void canonicalize(ObjectNode job) {
         shareLabels(job);
@@ -71,7 +69,7 @@ public final class JobStrategy extends SpecStatusStrategy {
         return errors.causes();
     }
 
-    /** Requires the hostname of an indexed Job's last Pod, the longest one, to be a DNS label. */
+    /** Requires the longest Pod hostname of an indexed Job to be a valid DNS label. */
     private static void validateHostnames(ObjectNode job, FieldErrors errors) {
         JsonNode spec = job.path("spec");
         long completions = spec.path("completions").asLong(0);

@@ -15,9 +15,7 @@ final class JobSuccessPolicyValidation {
 
     private JobSuccessPolicyValidation() {}
 
-    /**
-     * @param path the field path of the Job's spec
-     */
+    /** Validates the success policy in a Job's spec, which is at the given field path. */
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         JsonNode policy = spec.path("successPolicy");
         String place = path + ".successPolicy";

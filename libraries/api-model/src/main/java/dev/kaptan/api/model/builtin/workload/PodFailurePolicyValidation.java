@@ -28,9 +28,7 @@ final class PodFailurePolicyValidation {
         this.errors = errors;
     }
 
-    /**
-     * @param path the field path of the Job's spec
-     */
+    /** Validates the Pod failure policy in a Job's spec, which is at the given field path. */
     static void validate(JsonNode spec, String path, FieldErrors errors) {
         JsonNode pod = Json.at(spec, "template", "spec");
         var names = new HashSet<String>();

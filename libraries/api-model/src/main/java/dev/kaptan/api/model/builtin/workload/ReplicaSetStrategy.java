@@ -5,7 +5,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** The strategy for ReplicaSets, after upstream's registry/apps/replicaset. */
+/** The strategy for ReplicaSets, based on upstream's registry/apps/replicaset. */
 public final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 
-/** The strategy for StatefulSets, after upstream's registry/apps/statefulset. */
+/** The strategy for StatefulSets, based on upstream's registry/apps/statefulset. */
 public final class StatefulSetStrategy extends WorkloadStrategy {
 
     private static final List<String> MUTABLE_FIELDS =
@@ -98,7 +98,8 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     /**
-     * Adds the volumes of the claim templates first, replacing template volumes with the same name.
+     * Returns the Pod template with a volume for each claim template, replacing volumes with the
+     * same name.
      */
     @Override
     JsonNode effectiveTemplate(JsonNode spec) {
@@ -146,9 +147,7 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
         return spec.remove(MUTABLE_FIELDS);
     }
 
-    /**
-     * Returns false, because this strategy's update validation already rejects selector changes.
-     */
+    /** Disables the base class's check, because this strategy rejects selector changes itself. */
     @Override
     boolean isSelectorImmutable() {
         return false;

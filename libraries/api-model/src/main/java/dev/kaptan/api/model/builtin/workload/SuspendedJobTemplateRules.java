@@ -16,16 +16,16 @@ final class SuspendedJobTemplateRules {
     private SuspendedJobTemplateRules() {}
 
     /**
-     * Returns whether the stored Job is suspended and idle, and the update changes only mutable
-     * template fields.
+     * Returns whether the old Job is suspended with no active Pods, and the update changes only
+     * mutable template fields.
      */
     static boolean allowsChange(ObjectNode job, ObjectNode old) {
         return isIdle(old) && SemanticEquality.isEqual(immutableFields(job), immutableFields(old));
     }
 
     /**
-     * Returns whether the Job is suspended and has no active Pods. A started Job also needs the
-     * Suspended condition.
+     * Returns whether the Job is suspended and has no active Pods. A Job that has started must also
+     * have the Suspended condition.
      */
     private static boolean isIdle(ObjectNode job) {
         boolean seen =

@@ -37,10 +37,10 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     /** Validates the kind-specific fields. */
     void validateKindFields(ObjectNode object, FieldErrors errors) {}
 
-    /** Validates kind-specific update restrictions other than the selector's. */
+    /** Validates the kind-specific update rules. The base class checks selector changes. */
     void validateKindUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
-    /** Returns warnings about kind-specific fields, which are sent on every write. */
+    /** Returns warnings about kind-specific fields. Called on every write. */
     List<String> kindWarnings(JsonNode spec) {
         return List.of();
     }
@@ -50,7 +50,7 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         ReplicaStatusValidation.validate(object.path("status"), errors);
     }
 
-    /** Returns the Pod template including the kind's own additions. */
+    /** Returns the Pod template to validate, including anything that the controller adds to it. */
     JsonNode effectiveTemplate(JsonNode spec) {
         return spec.path("template");
     }

@@ -1,7 +1,4 @@
-/**
- * Defaulting and validation of the workload kinds, which create Pods from a template. This package
- * does not count Pods.
- */
+/** Defaulting and validation of the workload kinds, which create Pods from a template. */
 @NullMarked
 package dev.kaptan.api.model.builtin.workload;
 

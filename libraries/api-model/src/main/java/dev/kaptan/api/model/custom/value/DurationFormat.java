@@ -15,7 +15,7 @@ final class DurationFormat {
     private static final Set<String> UNITS =
             Set.of("ns", "us", "µs", "ms", "s", "m", "h", "hr", "d", "w", "wk");
 
-    /** Units that are also accepted with a plural or other suffix. */
+    /** The duration units that match by prefix, so that "sec" also accepts "seconds". */
     private static final Set<String> UNIT_PREFIXES =
             Set.of("nano", "micro", "milli", "sec", "min", "hour", "day", "week");
 

@@ -29,7 +29,10 @@ public final class EmbeddedResourceValidation {
         return RESOURCE_FIELDS.contains(name);
     }
 
-    /** Removes unknown fields and nulls from the metadata. */
+    /**
+     * Removes unknown fields and nulls from an embedded resource's metadata. Adds the unknown paths
+     * to {@code found}.
+     */
     static void prune(JsonNode metadata, String path, List<String> found) {
         if (metadata instanceof ObjectNode object) {
             for (String unknown : UnknownFieldPruner.removeFrom(object, ObjectMetaSchema.SCHEMA)) {
@@ -38,7 +41,10 @@ public final class EmbeddedResourceValidation {
         }
     }
 
-    /** Validates the type and metadata fields of the resources embedded in {@code value}. */
+    /**
+     * Validates the {@code apiVersion}, {@code kind} and {@code metadata} of the resources embedded
+     * in {@code value}.
+     */
     public static List<Cause> validate(StructuralSchema schema, JsonNode value, String field) {
         var rules = new EmbeddedResourceValidation();
         rules.validateValue(schema, value, new KeyedFieldPath(field));

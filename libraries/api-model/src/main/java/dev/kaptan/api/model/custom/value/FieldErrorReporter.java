@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Reports schema validation errors at one field path, with upstream's messages.
  *
- * @param prefix the field that contains the validated value, or empty for a whole object
+ * @param prefix the path at which validation started; empty for a whole object
  */
 record FieldErrorReporter(FieldErrors fieldErrors, String prefix, FieldPath path) {
 
@@ -39,7 +39,7 @@ record FieldErrorReporter(FieldErrors fieldErrors, String prefix, FieldPath path
         fieldErrors.wrongType(field(), found, message(text));
     }
 
-    /** Adds an error that upstream reports without a field. */
+    /** Adds an error that upstream reports at the validation root instead of at this path. */
     void composite(String text) {
         fieldErrors.invalid(prefix.isEmpty() ? FieldErrors.NO_FIELD : prefix, "", text);
     }

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class GoNumberClassifier {
 
-    /** The largest integer up to which doubles are exact. */
+    /** The largest integer that a double represents unambiguously. */
     private static final double MAX_SAFE_INTEGER = (1L << 53) - 1.0;
 
     private GoNumberClassifier() {}

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.custom.value;
 
-/** A field path that distinguishes map keys from fields: {@code spec.labels[a].b}. */
+/** A field path that writes map keys in brackets, as in {@code spec.labels[a].b}. */
 record KeyedFieldPath(String text) {
 
     KeyedFieldPath field(String name) {

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the previous value of a list element by its keys or its index, depending on the list type.
- * Some list types allow no correlation.
+ * Finds the old value of a list element during an update: by key in a map list, or by index if the
+ * list type is unset. Elements of set and atomic lists have no old value.
  */
 interface ListElementCorrelator {
 

@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Validates that set elements and the keys of map lists are unique. */
+/**
+ * Validates that lists of type {@code set} have unique elements and lists of type {@code map} have
+ * unique keys.
+ */
 public final class ListUniquenessValidation {
 
     private final FieldErrors fieldErrors = new FieldErrors();

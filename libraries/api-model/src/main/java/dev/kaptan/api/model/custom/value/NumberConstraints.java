@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The numeric constraints of a schema. Like upstream, compares integers with bounds truncated to
- * integers.
+ * The numeric constraints of a schema. As upstream, a bound is truncated before it is compared with
+ * an integer.
  */
 record NumberConstraints(
         @Nullable Double minimum,
@@ -16,8 +16,8 @@ record NumberConstraints(
         @Nullable Double multipleOf) {
 
     /**
-     * How far a quotient may be from an integer, because doubles cannot represent values such as
-     * 0.1 exactly.
+     * The rounding error allowed in {@code multipleOf} checks, because doubles cannot represent
+     * values such as 0.1 exactly.
      */
     private static final double TOLERANCE = 1e-9;
 
@@ -36,7 +36,9 @@ record NumberConstraints(
     }
 
     /**
-     * @param type the schema's single type, or empty
+     * Validates a number.
+     *
+     * @param type the schema's type; empty if it is unset or int-or-string
      */
     void validate(JsonNode value, String type, String format, FieldErrorReporter errorLocation) {
         boolean integer = GoNumberClassifier.isInteger(value);
@@ -89,7 +91,7 @@ record NumberConstraints(
     }
 
     /**
-     * @param sign 1 for a lower bound, -1 for an upper one
+     * Validates a number against a minimum ({@code sign} is 1) or a maximum ({@code sign} is -1).
      */
     private static void bound(
             JsonNode value,

@@ -66,7 +66,7 @@ public final class ObjectMetaSchema {
 
     private ObjectMetaSchema() {}
 
-    /** Returns a custom kind's schema extended with the fields that all kinds have. */
+    /** Returns a CRD's schema with {@code apiVersion}, {@code kind} and {@code metadata} added. */
     public static Schema resource(ObjectNode openApi) {
         ObjectNode whole = openApi.deepCopy();
         ObjectNode properties = Json.ensureObject(whole.put("type", "object"), "properties");

@@ -26,7 +26,7 @@ public final class OpenApiValueFormats {
     private static final String LAST = "[0-9a-f]{3}-?[0-9a-f]{12}$";
     private static final String BYTE_OF_COLOR = "\\s*(\\d|[1-9]\\d|1\\d\\d|2[0-4]\\d|25[0-5])\\s*";
 
-    /** Keyed by format name without dashes, which is how upstream compares names. */
+    /** The string format checks. As upstream, they are keyed by format name without dashes. */
     private static final Map<String, Predicate<String>> STRING_FORMATS =
             Map.ofEntries(
                     Map.entry("bsonobjectid", pattern("^[0-9a-fA-F]{24}$")),
@@ -116,8 +116,8 @@ public final class OpenApiValueFormats {
     }
 
     /**
-     * Accepts six, eight or twenty bytes, as pairs of hex digits or as dot-separated groups of
-     * four.
+     * Returns whether the text is a MAC address of 6, 8 or 20 bytes, in groups of two or four hex
+     * digits.
      */
     private static boolean isMac(String text) {
         String hex = text.replaceAll("[:.-]", "");

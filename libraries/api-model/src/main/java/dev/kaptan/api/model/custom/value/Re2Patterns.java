@@ -12,6 +12,8 @@ public final class Re2Patterns {
     private Re2Patterns() {}
 
     /**
+     * Compiles a regular expression.
+     *
      * @throws IllegalArgumentException with Go's message if the pattern is invalid or too large
      */
     public static Pattern compile(String pattern) {
@@ -24,8 +26,8 @@ public final class Re2Patterns {
     }
 
     /**
-     * Returns an upper bound on the steps of a match. Large programs cost more, because they can
-     * follow many branches in parallel.
+     * Returns the worst-case cost of matching the text, in {@link ValidationBudget} steps. Large
+     * patterns cost more per character.
      */
     static long steps(Pattern pattern, String text) {
         long size = pattern.programSize();

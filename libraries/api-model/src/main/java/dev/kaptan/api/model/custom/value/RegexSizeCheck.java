@@ -10,22 +10,22 @@ import java.util.Deque;
  */
 final class RegexSizeCheck {
 
-    /** Go's limit on the repetition count, with nested repetitions combined. */
+    /** Go's limit on a repetition count such as {@code a{5}}. Nested counts are multiplied. */
     private static final long MAX_REPETITIONS = 1000;
 
     /** Go's limit on nesting depth. */
     private static final int MAX_DEPTH = 1000;
 
     /**
-     * The maximum program size. Matching is recursive, so a larger program could overflow the
-     * stack.
+     * The maximum number of instructions in a compiled pattern. More could overflow the stack
+     * during matching.
      */
     private static final long MAX_SIZE = 5000;
 
     /** The number of characters in a character class that cost as much as one instruction. */
     private static final int CLASS_CHARACTERS = 4;
 
-    /** The size accumulated so far for one group. */
+    /** The estimated size of the part of a parenthesized group that has been read so far. */
     private static final class GroupSize {
         long size;
         long repetitions = 1;
@@ -50,6 +50,8 @@ final class RegexSizeCheck {
     }
 
     /**
+     * Checks a pattern's estimated size.
+     *
      * @throws IllegalArgumentException with Go's message if the pattern is too large
      */
     static void check(String pattern) {

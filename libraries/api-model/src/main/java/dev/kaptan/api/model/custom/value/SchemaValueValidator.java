@@ -24,8 +24,8 @@ public final class SchemaValueValidator {
     private final String prefix;
 
     /**
-     * Whether a nested value is known to have changed, which saves comparing its parents for
-     * ratcheting.
+     * Whether a nested value is known to differ from its old value, so that ratcheting need not
+     * compare its parents.
      */
     private boolean changed;
 
@@ -37,7 +37,7 @@ public final class SchemaValueValidator {
      * Returns the validation errors of a value.
      *
      * @param old the previous value, or null if it is new
-     * @param field the field that contains the value, prefixed to all paths; may be empty
+     * @param field the value's path, which prefixes all error paths; may be empty
      */
     public static List<Cause> validate(
             StructuralSchema schema, JsonNode value, @Nullable JsonNode old, String field) {
@@ -54,7 +54,8 @@ public final class SchemaValueValidator {
     }
 
     /**
-     * @return the number of checks performed, used to rank alternatives when all of them fail
+     * Validates a value and returns the number of checks performed. If all {@code anyOf} or {@code
+     * oneOf} alternatives fail, this number selects the one to report.
      */
     private int validateValue(
             StructuralSchema schema, JsonNode value, @Nullable JsonNode old, FieldPath path) {
@@ -207,10 +208,7 @@ public final class SchemaValueValidator {
         location(path).composite("\"" + path + "\" " + text);
     }
 
-    /**
-     * The result of validating one alternative. Its errors count only if no other alternative
-     * matches.
-     */
+    /** The result of validating one {@code anyOf} or {@code oneOf} alternative. */
     private record AlternativeResult(List<Cause> errors, int checks) {
         static final AlternativeResult NONE = new AlternativeResult(List.of(), -1);
 

@@ -21,7 +21,7 @@ final class StringValidation {
         }
     }
 
-    /** Reports only the first violated constraint. */
+    /** Validates a string's length and pattern, reporting only the first violation. */
     private static void validateLengthAndPattern(
             ValueConstraints rules,
             String text,

@@ -66,9 +66,7 @@ public final class StructuralPruning {
         }
     }
 
-    /**
-     * @param schema null if nothing is declared, in which case all fields are removed
-     */
+    /** Removes the unknown fields from a value. With a null schema, all fields are unknown. */
     private void pruneValue(@Nullable StructuralSchema schema, JsonNode value, FieldPath path) {
         if (value instanceof ObjectNode object) {
             pruneObject(schema, object, path);

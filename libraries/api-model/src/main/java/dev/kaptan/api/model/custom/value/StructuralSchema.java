@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One compiled node of a structural schema, with its patterns and bounds parsed.
+ * A compiled structural schema or subschema, with its patterns and bounds parsed.
  *
  * @param type empty if the schema specifies none
  * @param defaultValue null if there is none
  * @param properties the declared fields
- * @param open whether {@code additionalProperties} is present, so that undeclared fields are kept
- * @param closed whether it is {@code false}, so that validation rejects undeclared fields
+ * @param open whether {@code additionalProperties} is present, so that pruning keeps undeclared
+ *     fields
+ * @param closed whether {@code additionalProperties} is {@code false}, so that validation rejects
+ *     undeclared fields
  * @param values the schema of undeclared fields, or null if they are unrestricted
  * @param listType {@code set}, {@code map}, {@code atomic} or empty
  * @param rules the constraints on values other than their type
@@ -96,8 +98,8 @@ public record StructuralSchema(
     }
 
     /**
-     * Returns this schema as a resource root, which always has {@code apiVersion}, {@code kind} and
-     * {@code metadata}.
+     * Returns a copy for a whole resource, which implicitly has {@code apiVersion}, {@code kind}
+     * and {@code metadata}.
      */
     public StructuralSchema asResource() {
         return new StructuralSchema(

@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.custom.value;
 
 /**
- * Limits the work of one validation. Even a small schema and a small object can need a huge number
- * of steps, and one object must not delay all others. Not thread-safe.
+ * Limits the CPU work of validating one object, because even a small schema and object can need a
+ * huge number of steps. Not thread-safe.
  */
 final class ValidationBudget {
 
@@ -16,7 +16,7 @@ final class ValidationBudget {
     private long remaining = MAX_STEPS;
 
     /**
-     * Spends steps. Returns false if the budget is exhausted, in which case the caller must skip
+     * Deducts steps from the budget. Returns false if it is exhausted; the caller must then skip
      * the work.
      */
     boolean spend(long steps) {
