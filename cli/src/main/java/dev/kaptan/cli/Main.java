@@ -4,6 +4,7 @@ import dev.kaptan.cli.command.ErrorMessageFormatter;
 import dev.kaptan.cli.command.KaptanCommand;
 import dev.kaptan.cli.command.KubectlCommand;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class Main {
             System.exit(kubectl(arguments.subList(1, arguments.size())));
         }
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         System.exit(KaptanCommand.parserFor(arguments).execute(args));
     }
 

@@ -3,6 +3,7 @@ package dev.kaptan.controller;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -27,6 +28,7 @@ public final class ControllerApplication {
     /** Runs the service in its own process until it receives a termination signal. */
     public static void main(String... args) {
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         start(args).registerShutdownHook();
         HeapShrinker.start();
     }

@@ -4,6 +4,7 @@ import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -22,6 +23,7 @@ public final class SchedulerApplication {
 
     public static void main(String[] args) {
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         SpringApplication application = application();
         application.setRegisterShutdownHook(true);
         // Keep the JVM alive, because all scheduler threads are daemon threads.

@@ -2,6 +2,7 @@ package dev.kaptan.gateway;
 
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -46,6 +47,7 @@ public class GatewayApplication {
 
     public static void main(String[] args) {
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         try {
             var context = start(args);
             Runtime.getRuntime().addShutdownHook(new Thread(context::close, "shutdown"));

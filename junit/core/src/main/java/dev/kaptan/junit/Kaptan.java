@@ -7,6 +7,7 @@ import dev.kaptan.junit.report.ClusterReport;
 import dev.kaptan.junit.server.NodeDirectoryRequestStub;
 import dev.kaptan.junit.server.StoredObjectReader;
 import dev.kaptan.junit.time.AdvanceableClock;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -69,6 +70,7 @@ public final class Kaptan implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private Kaptan(KaptanOptions options) {
+        CarrierStarvationGuard.start();
         var http = LoopbackServer.bind();
         // Create the client in the background, because a JVM's first client is slow to create. Use
         // a new thread, which inherits the context class loader that fabric8 needs.

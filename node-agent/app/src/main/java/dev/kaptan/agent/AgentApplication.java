@@ -7,6 +7,7 @@ import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -59,6 +60,7 @@ public final class AgentApplication {
 
     public static void main(String[] args) {
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         var context = start(args);
         Runtime.getRuntime().addShutdownHook(new Thread(context::close, "agent-shutdown"));
         HeapShrinker.start();

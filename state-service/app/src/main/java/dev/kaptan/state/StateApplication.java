@@ -2,6 +2,7 @@ package dev.kaptan.state;
 
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringBootConfiguration;
@@ -62,6 +63,7 @@ public class StateApplication {
     /** Runs the service. If startup fails, prints one line and exits with code 1. */
     public static void main(String... args) {
         JvmDnsCacheSettings.shortenTtl();
+        CarrierStarvationGuard.start();
         try {
             application().registerShutdownHook(true).run(args);
             HeapShrinker.start();

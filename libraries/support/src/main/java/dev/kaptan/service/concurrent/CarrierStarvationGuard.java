@@ -1,0 +1,94 @@
+package dev.kaptan.service.concurrent;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Temporarily adds carrier threads when no virtual thread can run.
+ *
+ * <p>A virtual thread still pins its carrier in a few cases (JEP 491, "Future Work"), and the JDK
+ * does not compensate for that. With one carrier per CPU, a small host can run out of carriers and
+ * hang. See docs/adr/0058.
+ */
+public final class CarrierStarvationGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(CarrierStarvationGuard.class);
+
+    private static final Duration PERIOD = Duration.ofSeconds(3);
+
+    /** The default of {@code jdk.virtualThreadScheduler.maxPoolSize}. */
+    private static final int MAX_CARRIERS = 256;
+
+    private static final AtomicBoolean STARTED = new AtomicBoolean();
+
+    private CarrierStarvationGuard() {}
+
+    /** Starts the JVM's guard unless it is running. Does nothing before Java 24. */
+    public static void start() {
+        if (BlockingIoThreads.usesVirtualThreads(Runtime.version()) && !STARTED.getAndSet(true)) {
+            var thread =
+                    Thread.ofPlatform()
+                            .name("carrier-starvation-guard")
+                            .daemon()
+                            .inheritInheritableThreadLocals(false)
+                            .unstarted(CarrierStarvationGuard::run);
+            thread.setContextClassLoader(null); // the thread outlives a test's class loader
+            thread.start();
+        }
+    }
+
+    private static void run() {
+        try {
+            while (true) {
+                Thread.sleep(PERIOD);
+                check(PERIOD);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        } catch (ReflectiveOperationException e) {
+            LOG.warn("virtual threads are starved, and this JVM cannot add carrier threads", e);
+        }
+    }
+
+    /**
+     * Doubles the carriers until a new virtual thread runs within the timeout, then restores them.
+     */
+    static void check(Duration timeout) throws InterruptedException, ReflectiveOperationException {
+        if (probe(timeout)) {
+            return;
+        }
+        // The interface is new in Java 24, and this library also runs on Java 21.
+        var type =
+                Class.forName("jdk.management.VirtualThreadSchedulerMXBean")
+                        .asSubclass(PlatformManagedObject.class);
+        var scheduler = ManagementFactory.getPlatformMXBean(type);
+        var setParallelism = type.getMethod("setParallelism", int.class);
+        int normal = (int) type.getMethod("getParallelism").invoke(scheduler);
+        int carriers = normal;
+        try {
+            while (carriers < MAX_CARRIERS) {
+                carriers = Math.min(2 * carriers, MAX_CARRIERS);
+                setParallelism.invoke(scheduler, carriers);
+                if (probe(timeout)) {
+                    break;
+                }
+            }
+        } finally {
+            setParallelism.invoke(scheduler, normal);
+        }
+        // Log last: a starved thread may hold a lock that logging needs.
+        LOG.info(
+                "no virtual thread ran for {} ms: used {} carriers instead of {}",
+                timeout.toMillis(),
+                carriers,
+                normal);
+    }
+
+    private static boolean probe(Duration timeout) throws InterruptedException {
+        return BlockingIoThreads.builder(true).start(() -> {}).join(timeout);
+    }
+}
