@@ -18,12 +18,16 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
 class ReplicaPlannerTest {
+
+    private final Map<String, Pod> created = new HashMap<>();
+
     static ReplicaOwner owner(int replicas, int minReadySeconds) {
         return new ReplicaSetAdapter().view(set(replicas, minReadySeconds));
     }
@@ -166,11 +170,13 @@ class ReplicaPlannerTest {
     /** From any state, executing the plans leaves nothing to plan. */
     @Test
     void convergesFromAnyStateInFewSteps() {
+        long seed = System.nanoTime();
+        var random = new SplittableRandom(seed);
+        var pool = randomPods(random, 3000); // shared, because building Pods is slow
         for (int round = 0; round < 300; round++) {
-            long seed = System.nanoTime() + round;
-            var random = new SplittableRandom(seed);
             var owner = owner(random.nextInt(0, 1200), 0);
-            var pods = randomPods(random);
+            Collections.shuffle(pool, random);
+            var pods = new ArrayList<>(pool.subList(0, random.nextInt(0, 1200)));
             for (int steps = 0; execute(plan(owner, pods), pods); steps++) {
                 assertThat(steps).as("seed %d", seed).isLessThan(5);
             }
@@ -180,9 +186,8 @@ class ReplicaPlannerTest {
         }
     }
 
-    private static List<Pod> randomPods(SplittableRandom random) {
+    private static List<Pod> randomPods(SplittableRandom random, int count) {
         var pods = new ArrayList<Pod>();
-        int count = random.nextInt(0, 1200);
         for (int i = 0; i < count; i++) {
             var pod = PodFixtures.running("pod" + i, "node" + random.nextInt(5));
             pods.add(
@@ -200,11 +205,11 @@ class ReplicaPlannerTest {
         return pods;
     }
 
-    private static boolean execute(ReplicaScalingStep step, List<Pod> pods) {
+    private boolean execute(ReplicaScalingStep step, List<Pod> pods) {
         switch (step) {
             case ReplicaScalingStep.CreatePods(int count) -> {
                 for (int i = 0; i < count; i++) {
-                    pods.add(PodFixtures.pending("new" + pods.size()));
+                    pods.add(created.computeIfAbsent("new" + pods.size(), PodFixtures::pending));
                 }
             }
             case ReplicaScalingStep.DeletePods(List<Pod> victims) -> {
