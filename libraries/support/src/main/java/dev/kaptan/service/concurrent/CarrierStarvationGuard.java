@@ -23,6 +23,12 @@ public final class CarrierStarvationGuard {
     /** The default of {@code jdk.virtualThreadScheduler.maxPoolSize}. */
     private static final int MAX_CARRIERS = 256;
 
+    /**
+     * Enough new threads to make a submission queue grow. The scheduler's ForkJoinPool starts a
+     * worker only when a queue was nearly empty or grows, and not when its parallelism changes.
+     */
+    private static final int FIRST_BURST = 1024;
+
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     private CarrierStarvationGuard() {}
@@ -58,7 +64,7 @@ public final class CarrierStarvationGuard {
      * Doubles the carriers until a new virtual thread runs within the timeout, then restores them.
      */
     static void check(Duration timeout) throws InterruptedException, ReflectiveOperationException {
-        if (probe(timeout)) {
+        if (probe(1, timeout)) {
             return;
         }
         // The interface is new in Java 24, and this library also runs on Java 21.
@@ -70,10 +76,10 @@ public final class CarrierStarvationGuard {
         int normal = (int) type.getMethod("getParallelism").invoke(scheduler);
         int carriers = normal;
         try {
-            while (carriers < MAX_CARRIERS) {
+            for (int burst = FIRST_BURST; carriers < MAX_CARRIERS; burst *= 2) {
                 carriers = Math.min(2 * carriers, MAX_CARRIERS);
                 setParallelism.invoke(scheduler, carriers);
-                if (probe(timeout)) {
+                if (probe(burst, timeout)) {
                     break;
                 }
             }
@@ -88,7 +94,12 @@ public final class CarrierStarvationGuard {
                 normal);
     }
 
-    private static boolean probe(Duration timeout) throws InterruptedException {
-        return BlockingIoThreads.builder(true).start(() -> {}).join(timeout);
+    /** Starts empty virtual threads, and returns whether the last one ran within the timeout. */
+    private static boolean probe(int count, Duration timeout) throws InterruptedException {
+        var builder = BlockingIoThreads.builder(true);
+        for (int i = 1; i < count; i++) {
+            builder.start(() -> {});
+        }
+        return builder.start(() -> {}).join(timeout);
     }
 }
