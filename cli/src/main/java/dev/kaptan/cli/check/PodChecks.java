@@ -1,6 +1,6 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Namespace;

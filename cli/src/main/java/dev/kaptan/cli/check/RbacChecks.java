@@ -1,7 +1,7 @@
 package dev.kaptan.cli.check;
 
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 import dev.kaptan.cli.permissions.ResolvedBinding;
 
 import io.fabric8.kubernetes.api.model.rbac.Subject;

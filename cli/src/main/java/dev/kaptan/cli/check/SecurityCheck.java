@@ -1,6 +1,6 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 
 import java.util.List;
 import java.util.function.Function;
@@ -20,11 +20,12 @@ record SecurityCheck(
 
     private static final int MAX_LISTED = 3;
 
-    CheckFinding run(CheckInput checkInput) {
+    CisBenchmarkFinding run(CheckInput checkInput) {
         List<String> found = offenders.apply(checkInput);
         return found.isEmpty()
-                ? new CheckFinding(number, title, Result.PASS, "")
-                : new CheckFinding(number, title, severity, advice.formatted(summarize(found)));
+                ? new CisBenchmarkFinding(number, title, Result.PASS, "")
+                : new CisBenchmarkFinding(
+                        number, title, severity, advice.formatted(summarize(found)));
     }
 
     private static String summarize(List<String> found) {

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The findings of all security checks, sorted by check number. */
-public record SecurityReport(List<CheckFinding> findings) {
+public record SecurityReport(List<CisBenchmarkFinding> findings) {
 
     public SecurityReport {
         findings = List.copyOf(findings);

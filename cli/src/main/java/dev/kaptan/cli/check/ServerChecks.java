@@ -1,6 +1,6 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 
 import java.util.List;
 

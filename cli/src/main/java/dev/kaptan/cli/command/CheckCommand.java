@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.check.CheckFinding;
 import dev.kaptan.cli.check.CheckInput;
+import dev.kaptan.cli.check.CisBenchmarkFinding;
 import dev.kaptan.cli.check.ClusterObjects;
 import dev.kaptan.cli.check.ClusterSecurityProbes;
 import dev.kaptan.cli.check.SecurityReport;
@@ -101,7 +101,7 @@ public final class CheckCommand implements Callable<Integer> {
     private static String table(SecurityReport report) {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("CIS", "RESULT", "CHECK"));
-        for (CheckFinding finding : report.findings()) {
+        for (CisBenchmarkFinding finding : report.findings()) {
             rows.add(
                     List.of(
                             finding.number(),

@@ -2,7 +2,7 @@ package dev.kaptan.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.check.CheckFinding.Result;
+import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
@@ -287,7 +287,7 @@ class SecurityReportTest {
 
         assertThat(report.findings()).allMatch(each -> each.result() == Result.PASS);
         assertThat(report.findings())
-                .extracting(CheckFinding::number)
+                .extracting(CisBenchmarkFinding::number)
                 .doesNotHaveDuplicates()
                 .startsWith("1.1.11")
                 .endsWith("5.3.2");

@@ -2,7 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.check.CheckFinding;
+import dev.kaptan.cli.check.CisBenchmarkFinding;
 import dev.kaptan.cli.check.SecurityReport;
 import dev.kaptan.cli.command.CheckCommand;
 
@@ -78,8 +78,8 @@ class SecureDefaultsTest {
     private static List<String> failedChecks(Path data) {
         try {
             return SecurityReport.of(CheckCommand.collectEvidence(data)).findings().stream()
-                    .filter(each -> each.result() != CheckFinding.Result.PASS)
-                    .map(CheckFinding::number)
+                    .filter(each -> each.result() != CisBenchmarkFinding.Result.PASS)
+                    .map(CisBenchmarkFinding::number)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

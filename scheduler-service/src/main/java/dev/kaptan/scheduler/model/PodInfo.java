@@ -55,7 +55,7 @@ public record PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, rules, bound);
     }
 
-    /** Returns a copy with other scheduling constraints. */
+    /** Returns a copy with the scheduling constraints replaced. */
     public PodInfo with(SchedulingConstraints other) {
         return new PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, other, stage);

@@ -15,7 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 import dev.kaptan.service.concurrent.BlockingIoThreads;
-import dev.kaptan.service.http.CleanShutdownConnector;
+import dev.kaptan.service.http.CloseAllOnStopConnector;
 
 import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.BeforeAll;
@@ -246,7 +246,7 @@ class DependencyRulesTest {
     @Test
     void noServerUsesJettysConnectorDirectly() {
         noClasses()
-                .that(not(equivalentTo(CleanShutdownConnector.class)))
+                .that(not(equivalentTo(CloseAllOnStopConnector.class)))
                 .should()
                 .callConstructorWhere(
                         describe(

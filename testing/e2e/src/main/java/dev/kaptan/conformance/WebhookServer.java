@@ -109,9 +109,9 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /**
-     * Handles the reviews sent to a path.
+     * Registers the handler of the AdmissionReviews that are sent to a path.
      *
-     * @param handler builds the response, without its UID, from the request
+     * @param handler builds the response from the request; this server adds the UID
      */
     void handle(String path, Function<JsonNode, ObjectNode> handler) {
         server.createContext(path, exchange -> respond(exchange, handler));

@@ -151,7 +151,7 @@ final class AuditEventBuffer {
         }
     }
 
-    /** Stops accepting events and makes the pending ones available immediately. */
+    /** Stops accepting events and wakes the consumer, which no longer waits for a full batch. */
     void close() {
         lock.lock();
         try {

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.kms;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionKey;
-import dev.kaptan.api.engine.storage.encryption.KmsPluginConnector;
+import dev.kaptan.api.engine.storage.encryption.KmsKeyFactory;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * Manages the connections to KMS plugins. A plugin that is unchanged by a configuration reload
  * keeps its connection and seed.
  */
-public final class KmsPluginPool implements KmsPluginConnector, AutoCloseable {
+public final class KmsPluginPool implements KmsKeyFactory, AutoCloseable {
 
     private record PluginSettings(String name, Path socket, Duration timeout) {}
 

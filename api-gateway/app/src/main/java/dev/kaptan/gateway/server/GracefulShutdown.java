@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.server;
 
-import dev.kaptan.service.http.CleanShutdownConnector;
+import dev.kaptan.service.http.CloseAllOnStopConnector;
 
 import org.eclipse.jetty.http2.SessionContainer;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class GracefulShutdown implements SmartLifecycle {
     private final InFlightRequestTracker requests;
     private final Duration delay;
     private final Duration timeout;
-    private volatile @Nullable CleanShutdownConnector connector;
+    private volatile @Nullable CloseAllOnStopConnector connector;
     private volatile boolean running;
 
     /**
@@ -62,7 +62,7 @@ public final class GracefulShutdown implements SmartLifecycle {
         this.timeout = timeout;
     }
 
-    void setConnector(CleanShutdownConnector connector) {
+    void setConnector(CloseAllOnStopConnector connector) {
         this.connector = connector;
     }
 
@@ -100,7 +100,7 @@ public final class GracefulShutdown implements SmartLifecycle {
      * Asks clients to disconnect, then ends watches. In this order, a client that restarts its
      * watch already knows to use another server.
      */
-    private void drainConnections(CleanShutdownConnector clients) {
+    private void drainConnections(CloseAllOnStopConnector clients) {
         clients.close();
         requests.disableKeepAlive();
         for (var sessions : clients.getContainedBeans(SessionContainer.class)) {
@@ -109,7 +109,8 @@ public final class GracefulShutdown implements SmartLifecycle {
         target.endWatches();
     }
 
-    private void awaitInFlightRequests(CleanShutdownConnector clients) throws InterruptedException {
+    private void awaitInFlightRequests(CloseAllOnStopConnector clients)
+            throws InterruptedException {
         long begin = System.nanoTime();
         long lastUse = begin;
         while (clients.hasClients()) {

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.server;
 
-import dev.kaptan.service.http.CleanShutdownConnector;
+import dev.kaptan.service.http.CloseAllOnStopConnector;
 import dev.kaptan.service.http.CompleteChunkConnectionFactory;
 
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
@@ -36,12 +36,12 @@ final class HttpsConnectorFactory {
 
     private HttpsConnectorFactory() {}
 
-    static CleanShutdownConnector create(Server server, SSLContext tls, ListenAddress listen) {
+    static CloseAllOnStopConnector create(Server server, SSLContext tls, ListenAddress listen) {
         var http = httpConfiguration();
         var alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol("http/1.1");
         var connector =
-                new CleanShutdownConnector(
+                new CloseAllOnStopConnector(
                         server,
                         new SslConnectionFactory(tlsFactory(tls), alpn.getProtocol()),
                         alpn,

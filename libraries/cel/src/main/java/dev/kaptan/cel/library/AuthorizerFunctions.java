@@ -59,7 +59,7 @@ final class AuthorizerFunctions {
                 from + ".(string) " + attribute.step);
     }
 
-    /** Rejects a blank path or resource, which would change the meaning of the check. */
+    /** Rejects a blank path or resource, because an authorization check needs one as its target. */
     private static String requireNonEmpty(Attribute attribute, String value) {
         if (value.isBlank() && (attribute == Attribute.PATH || attribute == Attribute.RESOURCE)) {
             throw new CelException(

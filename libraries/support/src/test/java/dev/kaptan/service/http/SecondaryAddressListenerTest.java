@@ -29,7 +29,7 @@ class SecondaryAddressListenerTest {
     @Test
     void servesOnceTheAddressCanBeBoundAndUntilTheConnectorCloses() throws Exception {
         var server = new Server();
-        var connector = new CleanShutdownConnector(server, new HttpConnectionFactory());
+        var connector = new CloseAllOnStopConnector(server, new HttpConnectionFactory());
         connector.setHost("127.0.0.1");
         SecondaryAddressListener.add(connector, SECOND);
         server.addConnector(connector);

@@ -47,7 +47,7 @@ public record EvictionSettings(
         return isLowOnDisk(directory, 0);
     }
 
-    /** Like {@link #isLowOnDisk(Path)}, assuming that {@code more} additional bytes are written. */
+    /** Like {@link #isLowOnDisk(Path)}, after writing the given number of bytes. */
     public boolean isLowOnDisk(Path directory, long more) {
         var observation = SignalObserver.disk(directory);
         var soon =

@@ -1,6 +1,6 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.service.http.CleanShutdownConnector;
+import dev.kaptan.service.http.CloseAllOnStopConnector;
 import dev.kaptan.service.http.CompleteChunkConnectionFactory;
 import dev.kaptan.service.http.RequestThreadPools;
 import dev.kaptan.service.http.SecondaryAddressListener;
@@ -144,7 +144,7 @@ public final class HttpProxyServer implements AutoCloseable {
         }
     }
 
-    private static CleanShutdownConnector connector(
+    private static CloseAllOnStopConnector connector(
             Server server, @Nullable SniKeyManager certificates) {
         var http = new HttpConfiguration();
         http.setSendServerVersion(false);
@@ -160,8 +160,8 @@ public final class HttpProxyServer implements AutoCloseable {
         var plain = new CompleteChunkConnectionFactory(http);
         var connector =
                 certificates == null
-                        ? new CleanShutdownConnector(server, plain)
-                        : new CleanShutdownConnector(
+                        ? new CloseAllOnStopConnector(server, plain)
+                        : new CloseAllOnStopConnector(
                                 server,
                                 AbstractConnectionFactory.getFactories(tls(certificates), plain));
         connector.setHost("127.0.0.1");

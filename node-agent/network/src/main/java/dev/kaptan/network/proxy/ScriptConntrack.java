@@ -9,9 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Sends the netlink messages of {@link NetlinkConntrack} through Perl or Python on the host,
- * because a rootless agent can reach the kernel only through its {@link PrivilegedHostAccess}.
- * Nearly every distribution has one of the two.
+ * Deletes conntrack entries with a Perl or Python script on the host, because a rootless agent
+ * cannot send netlink messages itself. Nearly every distribution ships one of these languages.
  */
 public final class ScriptConntrack implements Conntrack {
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps this instance registered in the database. Catches up with other instances' writes on every
- * notification and heartbeat, and reconnects when the connection breaks.
+ * Keeps this state-service instance registered in PostgreSQL. Reads other instances' writes on
+ * every {@code NOTIFY} and heartbeat, and reconnects when the connection breaks.
  */
 final class InstanceSession implements AutoCloseable {
 

@@ -55,7 +55,7 @@ public final class EncryptionConfigEditor {
      */
     public static boolean usesOnlyKms(String yaml) {
         ObjectNode file = tree(yaml);
-        EncryptionConfigParser.read(file, KmsPluginConnector.UNREACHABLE);
+        EncryptionConfigParser.read(file, KmsKeyFactory.UNREACHABLE);
         return providers(file).noneMatch(ProviderKeys::writes)
                 && Json.objectsAt(file, "resources").stream()
                         .anyMatch(entry -> entry.path("providers").path(0).has(PLUGIN));
@@ -69,7 +69,7 @@ public final class EncryptionConfigEditor {
      */
     public static String withNewKey(String yaml, Instant now) {
         ObjectNode file = tree(yaml);
-        EncryptionConfigParser.read(file, KmsPluginConnector.UNREACHABLE);
+        EncryptionConfigParser.read(file, KmsKeyFactory.UNREACHABLE);
         List<ProviderKeys> writing = providers(file).filter(ProviderKeys::writes).toList();
         EncryptionConfigParser.require(!writing.isEmpty(), "no provider that writes has keys");
         writing.forEach(provider -> provider.keys().insert(0, key(now)));

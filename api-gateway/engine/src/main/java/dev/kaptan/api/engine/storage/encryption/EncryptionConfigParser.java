@@ -24,9 +24,9 @@ final class EncryptionConfigParser {
 
     private final Map<String, List<EncryptionProvider>> providers = new LinkedHashMap<>();
 
-    private final KmsPluginConnector plugins;
+    private final KmsKeyFactory plugins;
 
-    private EncryptionConfigParser(KmsPluginConnector plugins) {
+    private EncryptionConfigParser(KmsKeyFactory plugins) {
         this.plugins = plugins;
     }
 
@@ -35,11 +35,11 @@ final class EncryptionConfigParser {
      *
      * @throws IllegalArgumentException if it is invalid; the message names the field
      */
-    static EncryptionRules parse(byte[] yaml, KmsPluginConnector plugins) {
+    static EncryptionRules parse(byte[] yaml, KmsKeyFactory plugins) {
         return read(Yaml.parseObject(yaml), plugins);
     }
 
-    static EncryptionRules read(ObjectNode file, KmsPluginConnector plugins) {
+    static EncryptionRules read(ObjectNode file, KmsKeyFactory plugins) {
         require(
                 API_VERSION.equals(Json.text(file, "apiVersion"))
                         && KIND.equals(Json.text(file, "kind")),

@@ -37,7 +37,7 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         keys = List.copyOf(keys);
     }
 
-    static EncryptionProvider read(ObjectNode provider, String field, KmsPluginConnector plugins) {
+    static EncryptionProvider read(ObjectNode provider, String field, KmsKeyFactory plugins) {
         require(
                 provider.size() == 1,
                 field
@@ -55,8 +55,7 @@ record EncryptionProvider(List<EncryptionKey> keys) {
         };
     }
 
-    private static EncryptionKey plugin(
-            ObjectNode provider, String field, KmsPluginConnector plugins) {
+    private static EncryptionKey plugin(ObjectNode provider, String field, KmsKeyFactory plugins) {
         String name = Json.text(provider, "kms", "name");
         String endpoint = Json.text(provider, "kms", "endpoint");
         String timeout = Json.text(provider, "kms", "timeout");

@@ -53,7 +53,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     }
 
     private final Path file;
-    private final KmsPluginConnector plugins;
+    private final KmsKeyFactory plugins;
     private final ReloadListener reloadListener;
     private final AtomicLong lastCheckNanos;
     private volatile LoadedConfig current;
@@ -63,10 +63,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
     private @Nullable LoadedConfig candidate;
 
     private ReloadingEncryptionConfig(
-            Path file,
-            LoadedConfig first,
-            KmsPluginConnector plugins,
-            ReloadListener reloadListener) {
+            Path file, LoadedConfig first, KmsKeyFactory plugins, ReloadListener reloadListener) {
         this.file = file;
         this.plugins = plugins;
         this.reloadListener = reloadListener;
@@ -80,7 +77,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
      * @throws IllegalArgumentException if the file is unreadable or invalid
      */
     public static ReloadingEncryptionConfig read(Path file) {
-        return read(file, KmsPluginConnector.UNREACHABLE, usable -> {});
+        return read(file, KmsKeyFactory.UNREACHABLE, usable -> {});
     }
 
     /**
@@ -90,7 +87,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
      *     and the field
      */
     public static ReloadingEncryptionConfig read(
-            Path file, KmsPluginConnector plugins, ReloadListener reloadListener) {
+            Path file, KmsKeyFactory plugins, ReloadListener reloadListener) {
         try {
             byte[] content = Files.readAllBytes(file);
             return new ReloadingEncryptionConfig(

@@ -35,7 +35,7 @@ class EncryptionConfigParserTest {
                                 + "resources: "
                                 + resources)
                         .getBytes(UTF_8),
-                KmsPluginConnector.UNREACHABLE);
+                KmsKeyFactory.UNREACHABLE);
     }
 
     private static String provider(String name) {

@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
  * A Jetty connector that closes all connections when it stops. Jetty itself leaks connections
  * accepted during shutdown, and their clients would hang for as long as the process runs.
  */
-public final class CleanShutdownConnector extends ServerConnector {
+public final class CloseAllOnStopConnector extends ServerConnector {
 
     /** Accepted connections for which Jetty has not yet created an endpoint. */
     private final Set<Socket> pendingSockets = ConcurrentHashMap.newKeySet();
 
-    public CleanShutdownConnector(Server server, ConnectionFactory... protocols) {
+    public CloseAllOnStopConnector(Server server, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
 @Timeout(600)
-class CleanShutdownConnectorTest {
+class CloseAllOnStopConnectorTest {
 
     private static final int ROUNDS = 20;
     private static final int FIRST = 3;
@@ -30,7 +30,7 @@ class CleanShutdownConnectorTest {
     void noClientHangsWhenTheConnectorStops() throws Exception {
         for (int i = 0; i < ROUNDS; i++) {
             var server = new Server(RequestThreadPools.unbounded("test"));
-            var connector = new CleanShutdownConnector(server, new HttpConnectionFactory());
+            var connector = new CloseAllOnStopConnector(server, new HttpConnectionFactory());
             connector.setHost("127.0.0.1");
             server.addConnector(connector);
             server.start();

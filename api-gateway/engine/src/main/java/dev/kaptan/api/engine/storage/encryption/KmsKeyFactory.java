@@ -5,12 +5,12 @@ import java.time.Duration;
 
 /** Connects to KMS plugins, which hold keys outside the server (the {@code kms} provider). */
 @FunctionalInterface
-public interface KmsPluginConnector {
+public interface KmsKeyFactory {
 
     /**
      * Returns placeholder keys, for callers that read a configuration without using its plugins.
      */
-    KmsPluginConnector UNREACHABLE = (name, socket, timeout) -> new PlaceholderKmsKey(name);
+    KmsKeyFactory UNREACHABLE = (name, socket, timeout) -> new PlaceholderKmsKey(name);
 
     /**
      * Returns the encryption key backed by a plugin, which need not be running yet. Equal arguments

@@ -6,7 +6,7 @@ package dev.kaptan.cli.check;
  * @param number the check's number in the CIS Kubernetes Benchmark 1.12
  * @param advice a one-line remediation; empty if the check passed
  */
-public record CheckFinding(String number, String title, Result result, String advice) {
+public record CisBenchmarkFinding(String number, String title, Result result, String advice) {
 
     public enum Result {
         PASS,
