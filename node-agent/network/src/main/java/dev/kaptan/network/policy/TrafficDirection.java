@@ -1,15 +1,15 @@
 package dev.kaptan.network.policy;
 
-import java.util.Locale;
-
 /** The direction of traffic relative to the Pod that a policy selects. */
 enum TrafficDirection {
-    INGRESS("ip saddr"),
-    EGRESS("ip daddr");
+    INGRESS("arriving", "ip saddr"),
+    EGRESS("leaving", "ip daddr");
 
+    private final String map;
     private final String peer;
 
-    TrafficDirection(String peer) {
+    TrafficDirection(String map, String peer) {
+        this.map = map;
         this.peer = peer;
     }
 
@@ -18,7 +18,7 @@ enum TrafficDirection {
      * names start with it too.
      */
     String map() {
-        return name().toLowerCase(Locale.ROOT);
+        return map;
     }
 
     /** Returns the nftables expression for the peer's address. */
