@@ -62,7 +62,7 @@ class WebUiManyPodsTest {
             """
             (() => {
               const real = window.fetch;
-              const errors = %s;
+              const errors = (window.pendingErrors = %s);
               window.asked = [];
               window.fetch = (path, options) => {
                 const listed = /^.api.v1.namespaces.default.pods(\\?limit=.*)?$/.test(path);
@@ -175,6 +175,13 @@ class WebUiManyPodsTest {
         browser.awaitText(".tiles", PODS - 1 + " running");
         browser.evaluate(TROUBLE.formatted(errors));
         browser.type("#namespace", "default");
+        // Until the new list starts, the tiles show the same counts for all namespaces.
+        browser.awaitPromise(
+                """
+                new Promise(function poll(done) {
+                  pendingErrors.length ? setTimeout(poll, 20, done) : done();
+                })
+                """);
         browser.awaitText(".tiles", "Pods in default\n" + PODS);
         browser.awaitText(".tiles", PODS - 1 + " running");
     }
