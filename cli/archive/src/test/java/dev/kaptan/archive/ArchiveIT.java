@@ -11,11 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.json.JsonMapper;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.ZipEntry;
@@ -68,8 +70,16 @@ class ArchiveIT {
         run("", "chmod", "-R", "a-w", tools);
     }
 
+    private List<String> installedFiles() throws IOException {
+        try (var files = Files.walk(directory.resolve("my tools"))) {
+            return files.map(Path::toFile)
+                    .map(file -> file + " " + file.length() + " " + file.lastModified())
+                    .toList();
+        }
+    }
+
     private void runsACluster(String javaHome) throws Exception {
-        var installed = run("", "ls", "-lR", "my tools");
+        var installed = installedFiles();
         var kaptan = Files.createSymbolicLink(directory.resolve("link"), script()).toString();
         try {
             assertThat(run(javaHome, kaptan, "up", "--engine", "simulated", "--name", "try"))
@@ -85,7 +95,7 @@ class ArchiveIT {
             run(javaHome, kaptan, "reset", "--name", "try");
         }
         assertThat(directory.resolve("home/.kube/config")).content().doesNotContain("kaptan");
-        assertThat(run("", "ls", "-lR", "my tools")).isEqualTo(installed);
+        assertThat(installedFiles()).containsExactlyInAnyOrderElementsOf(installed);
     }
 
     @Test
