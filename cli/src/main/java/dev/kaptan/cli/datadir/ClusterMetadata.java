@@ -97,7 +97,7 @@ public record ClusterMetadata(
         values.put("store-members", storeMembers);
         values.put("store-base-port", storeBasePort);
         values.values().removeIf(Objects::isNull);
-        FlatYaml.replace(dataDirectory.resolve(NAME), HEADER + FlatYaml.render(values));
+        DurableFiles.replace(dataDirectory.resolve(NAME), HEADER + FlatYaml.render(values));
     }
 
     public boolean isSimulated() {

@@ -62,7 +62,7 @@ public record ConfigFile(Path dataDirectory) {
     public void write(ClusterConfig config) throws IOException {
         var text = render(config);
         if (!Files.exists(path()) || !render(read()).equals(text)) {
-            FlatYaml.replace(path(), text);
+            DurableFiles.replace(path(), text);
         }
     }
 

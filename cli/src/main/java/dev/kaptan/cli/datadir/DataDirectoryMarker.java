@@ -3,7 +3,6 @@ package dev.kaptan.cli.datadir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
@@ -122,16 +121,6 @@ public final class DataDirectoryMarker {
     }
 
     static void mark(Path directory, String version) throws IOException {
-        writeSynced(directory.resolve(MARKER), version + "\n");
-    }
-
-    static void writeSynced(Path file, String text) throws IOException {
-        Files.writeString(
-                file,
-                text,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.SYNC);
+        DurableFiles.writeSynced(directory.resolve(MARKER), version + "\n");
     }
 }

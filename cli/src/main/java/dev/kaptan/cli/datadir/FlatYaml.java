@@ -8,10 +8,6 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +51,5 @@ final class FlatYaml {
         var settings =
                 DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).setSplitLines(false);
         return new Dump(settings.build()).dumpToString(values);
-    }
-
-    /** Replaces a file atomically. */
-    static void replace(Path file, String text) throws IOException {
-        var scratch = file.resolveSibling(file.getFileName() + DataDirectoryLayout.TEMP_SUFFIX);
-        DataDirectoryMarker.writeSynced(scratch, text);
-        Files.move(scratch, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.join;
 
+import dev.kaptan.cli.datadir.DurableFiles;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -8,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
@@ -96,9 +97,7 @@ public record ControlPlaneConfig(
         lines += node == null ? "" : "node=%s\n".formatted(node);
         lines += others.isEmpty() ? "" : "others=%s\n".formatted(text(others));
         lines += joining ? "joining=yes\n" : "";
-        var scratch = dataDirectory.resolve(FILE + ".new");
-        Files.writeString(scratch, lines);
-        Files.move(scratch, dataDirectory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.replace(dataDirectory.resolve(FILE), lines);
     }
 
     /** Returns a copy that records that this node's member has joined the store. */

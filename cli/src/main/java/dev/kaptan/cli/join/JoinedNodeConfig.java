@@ -1,5 +1,7 @@
 package dev.kaptan.cli.join;
 
+import dev.kaptan.cli.datadir.DurableFiles;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -7,7 +9,6 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 
 /**
@@ -56,11 +57,9 @@ public record JoinedNodeConfig(
 
     /** Writes the file atomically. */
     void write(Path dataDirectory) throws IOException {
-        var scratch = dataDirectory.resolve(FILE + ".new");
-        Files.writeString(
-                scratch,
+        DurableFiles.replace(
+                dataDirectory.resolve(FILE),
                 "server=%s\nnode=%s\naddress=%s\npods=%s\nservices=%s\n"
                         .formatted(server, node, address, podRange, serviceRange));
-        Files.move(scratch, dataDirectory.resolve(FILE), StandardCopyOption.REPLACE_EXISTING);
     }
 }
