@@ -73,23 +73,23 @@ public record ClusterSecurityProbes(
         violations.put("1.3.7", exposedPorts());
         List<AgentEndpoint> agents = AgentEndpoint.of(client.nodes().list().getItems());
         violations.put("1.2.29", outdatedTlsServers(agents));
-        try (var nobody = new UnauthorizedAccessProbe(null);
+        try (var anonymous = new UnauthorizedAccessProbe(null);
                 var scheduler = new UnauthorizedAccessProbe(schedulersIdentity())) {
             URI server = URI.create(client.getMasterUrl().toString());
             violations.put(
                     "1.2.1",
                     PROTECTED_PATHS.stream()
-                            .filter(path -> nobody.canGet(server.resolve(path)))
+                            .filter(path -> anonymous.canGet(server.resolve(path)))
                             .toList());
             violations.put(
                     "2.2",
                     members.stream()
                             .filter(each ->
                                     !each.getScheme().equals("https")
-                                            || nobody.canConnectGrpc(address(each)))
+                                            || anonymous.canConnectGrpc(address(each)))
                             .map(URI::toString)
                             .toList());
-            violations.put("4.2.1", agentsAllowing(agents, nobody));
+            violations.put("4.2.1", agentsAllowing(agents, anonymous));
             violations.put("4.2.2", agentsAllowing(agents, scheduler));
         }
         return violations;

@@ -257,7 +257,7 @@ public abstract class StreamsContract {
         String id = running(spec(List.of("nc", "-l", "-p", "80", "-e", "wc", "-c")));
         String sandbox = runtime.container(id).sandboxId();
         var response = new AtomicReference<>("");
-        Polling.await("the answer of a server", TIMEOUT)
+        Polling.await("the response of a server", TIMEOUT)
                 .until(() -> {
                     try (PortConnection connection = runtime.openPort(sandbox, 80)) {
                         connection.out().write("12345".getBytes(UTF_8));

@@ -30,7 +30,7 @@ public interface ReplicatedStateMachine<R> {
      */
     default void onLeadershipChange(boolean leads) {}
 
-    /** Answers a {@link ReplicatedLog#queryLeader} request. Called on any thread. */
+    /** Handles a {@link ReplicatedLog#queryLeader} request. Called on any thread. */
     default byte[] query(byte[] request) {
         throw new UnsupportedOperationException("this state machine does not support queries");
     }

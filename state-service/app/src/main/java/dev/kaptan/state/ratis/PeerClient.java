@@ -42,7 +42,7 @@ final class PeerClient implements AutoCloseable {
                 CallOptions.DEFAULT.withStreamTracerFactory(trafficMeter.clientTracerFactory());
     }
 
-    /** Requests a member's Raft term. Any running member answers this immediately. */
+    /** Requests a member's Raft term. Any running member responds immediately. */
     CompletableFuture<Long> term(String address, Duration timeout) {
         return call(address, PeerCallType.TERM, EMPTY_PAYLOAD, timeout)
                 .thenApply(response -> PeerResponseCodec.read(response).number());

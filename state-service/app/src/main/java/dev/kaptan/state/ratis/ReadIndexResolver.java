@@ -62,7 +62,8 @@ final class ReadIndexResolver {
         var majority = new CompletableFuture<Void>();
         var others = raft.otherVoters();
         if (others.isEmpty()) {
-            // A concurrent membership change removed the other voters, so there is nobody to ask.
+            // A concurrent membership change removed the other voters, so no confirmation is
+            // needed.
             return CompletableFuture.failedFuture(ReplicatedLogException.timeout(null));
         }
         var silent = new AtomicInteger(others.size());

@@ -85,7 +85,7 @@ public final class AccessExplainer {
     }
 
     /**
-     * Answers an access query.
+     * Evaluates an access query.
      *
      * @throws ApiException BadRequest for an invalid query, Forbidden for an unauthorized query
      *     about another user
