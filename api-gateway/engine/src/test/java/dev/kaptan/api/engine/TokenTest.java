@@ -108,6 +108,7 @@ class TokenTest {
         int dot = token.lastIndexOf('.');
         String forged = token.substring(0, dot + 1) + "A".repeat(token.length() - dot - 1);
         assertThatThrownBy(() -> userOf(forged)).isInstanceOf(InvalidTokenException.class);
+        assertThatThrownBy(() -> userOf(token + "!")).isInstanceOf(InvalidTokenException.class);
         now.set(now.get().plus(Duration.ofMinutes(61)));
         assertThatThrownBy(() -> userOf(token))
                 .isInstanceOf(InvalidTokenException.class)

@@ -14,6 +14,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
@@ -107,6 +108,7 @@ public final class TokenKeys {
     boolean hasValidSignature(SignedJWT jwt) {
         try {
             return jwt.getHeader().getAlgorithm().equals(header.getAlgorithm())
+                    && isCanonical(jwt.getSignature())
                     && jwt.verify(verifier);
         } catch (JOSEException e) {
             return false;
@@ -120,5 +122,10 @@ public final class TokenKeys {
 
     public String algorithm() {
         return header.getAlgorithm().getName();
+    }
+
+    /** The decoder skips stray characters, so one token would otherwise have many spellings. */
+    private static boolean isCanonical(Base64URL signature) {
+        return Base64URL.encode(signature.decode()).equals(signature);
     }
 }
