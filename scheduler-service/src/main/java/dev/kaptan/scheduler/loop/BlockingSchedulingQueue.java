@@ -83,6 +83,15 @@ final class BlockingSchedulingQueue {
         }
     }
 
+    boolean isIdle() {
+        lock.lock();
+        try {
+            return queue.isIdle();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     QueueSizes sizes() {
         lock.lock();
         try {

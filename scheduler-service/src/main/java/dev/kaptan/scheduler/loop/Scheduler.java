@@ -82,6 +82,11 @@ public final class Scheduler {
         metrics.watch(schedulingQueue::sizes);
     }
 
+    /** Returns whether every Pod is bound, unschedulable or gated. */
+    public boolean isIdle() {
+        return schedulingQueue.isIdle();
+    }
+
     public SchedulerEventHandlers eventHandlers() {
         return eventHandlers;
     }

@@ -206,6 +206,11 @@ public final class SchedulerProcess implements AutoCloseable {
         }
     }
 
+    /** Returns whether every Pod is bound, unschedulable or gated. */
+    public boolean isIdle() {
+        return scheduler.isIdle();
+    }
+
     /** Releases leadership and cancels work in progress. */
     @Override
     public void close() {

@@ -174,6 +174,11 @@ public final class SchedulingQueue {
         return due;
     }
 
+    /** Returns whether no Pod is active, in backoff or in flight. */
+    public boolean isIdle() {
+        return ready.isEmpty() && inFlight.isEmpty();
+    }
+
     public QueueSizes sizes() {
         return new QueueSizes(active.size(), backingOff.size(), unschedulable.size(), gated.size());
     }

@@ -31,7 +31,7 @@ final class Reflector<T extends HasMetadata> implements Runnable {
     private volatile boolean stopped;
     private volatile @Nullable InputStream stream;
     private @Nullable String position;
-    private int failures;
+    private volatile int failures;
 
     Reflector(ListWatch<T> server, Informer<T> informer, Backoff backoff) {
         this.server = server;
@@ -103,13 +103,19 @@ final class Reflector<T extends HasMetadata> implements Runnable {
         if (stopped) {
             return;
         }
-        var delay = backoff.after(failures++);
+        var delay = backoff.after(failures);
+        failures = failures + 1;
         LOG.debug(
                 "{}: {}; trying again in {} ms",
                 informer.resource().path(),
                 failure.getMessage(),
                 delay.toMillis());
         Thread.sleep(delay);
+    }
+
+    /** Returns whether the watch is open, or has failed and waits to be retried. */
+    boolean isPastListing() {
+        return stream != null || failures > 0;
     }
 
     /** Stops the list and watch loop. The caller must then interrupt the loop's thread. */

@@ -99,6 +99,16 @@ public final class SharedInformers implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns whether no informer is still listing or opening its watch. */
+    public boolean isPastListing() {
+        lock.lock();
+        try {
+            return all.values().stream().allMatch(running -> running.reflector.isPastListing());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private List<Informer<?>> informers() {
         lock.lock();
         try {

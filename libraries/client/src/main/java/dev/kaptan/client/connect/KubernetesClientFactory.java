@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
 import io.fabric8.kubernetes.client.http.TlsVersion;
@@ -70,6 +71,23 @@ public final class KubernetesClientFactory {
                         .withHttpClientBuilderConsumer(http ->
                                 http.addOrReplaceInterceptor(ResponseLimitInterceptor.NAME, LIMITS)
                                         .addOrReplaceInterceptor(REQUESTS, requests))
+                        .withKubernetesSerialization(SHARED)
+                        .build());
+    }
+
+    /**
+     * Opens a client that sends its requests through the given transport instead of the network.
+     * The transport is responsible for credentials and the User-Agent.
+     */
+    public static KubernetesClient over(HttpClient.Factory transport) {
+        var config = Config.empty();
+        config.setMasterUrl("http://in-process/");
+        config.setOnlyHttpWatches(true);
+        config.setRequestRetryBackoffLimit(0);
+        return NameValidatingClient.of(
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withHttpClientFactory(transport)
                         .withKubernetesSerialization(SHARED)
                         .build());
     }

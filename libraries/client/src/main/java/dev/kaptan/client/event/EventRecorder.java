@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Writes Events on a background thread. Callers never block or see an error. Events that overflow
@@ -42,6 +43,7 @@ public final class EventRecorder implements AutoCloseable {
     private final Counter dropped;
     private final Counter skipped;
     private final AtomicBoolean overflowing;
+    private final AtomicInteger unwritten;
     private final Thread writer;
 
     /**
@@ -61,6 +63,7 @@ public final class EventRecorder implements AutoCloseable {
         this.correlator = new EventCorrelator();
         this.queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
         this.overflowing = new AtomicBoolean();
+        this.unwritten = new AtomicInteger();
         this.dropped = meters.counter("events.dropped");
         this.skipped = meters.counter("informer.skipped.objects");
         this.writer = BlockingIoThreads.builder().name(component + "-events").start(this::write);
@@ -76,6 +79,7 @@ public final class EventRecorder implements AutoCloseable {
         this.correlator = shared.correlator;
         this.queue = shared.queue;
         this.overflowing = shared.overflowing;
+        this.unwritten = shared.unwritten;
         this.dropped = shared.dropped;
         this.skipped = shared.skipped;
         this.writer = shared.writer;
@@ -112,9 +116,11 @@ public final class EventRecorder implements AutoCloseable {
      */
     public void record(ObjectReference regarding, EventType type, String reason, String message) {
         var event = new EventContent(component, regarding, type, reason, message);
+        unwritten.incrementAndGet();
         if (queue.offer(new QueuedEvent(event, sink))) {
             return;
         }
+        unwritten.decrementAndGet();
         dropped.increment();
         if (overflowing.compareAndSet(false, true)) {
             LOG.warn(
@@ -130,10 +136,16 @@ public final class EventRecorder implements AutoCloseable {
         return new SkippedObjectReporter(this, skipped);
     }
 
+    /** Returns whether all recorded events have been written or dropped. */
+    public boolean isIdle() {
+        return unwritten.get() == 0;
+    }
+
     private void write() {
         try {
             while (true) {
                 write(queue.take());
+                unwritten.decrementAndGet();
                 overflowing.set(queue.remainingCapacity() == 0);
             }
         } catch (InterruptedException stopping) {

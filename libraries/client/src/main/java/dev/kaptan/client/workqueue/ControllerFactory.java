@@ -5,6 +5,9 @@ import dev.kaptan.helpers.time.Backoff;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -16,6 +19,9 @@ public final class ControllerFactory implements AutoCloseable {
     private final InstantSource clock;
     private final Runnable stop;
     private final DelayScheduler delayer;
+
+    /** The newest queue of each name. A later leadership term replaces the earlier one's. */
+    private final Map<String, WorkQueue<?>> queues = new ConcurrentHashMap<>();
 
     /**
      * @param clock a monotonic clock, such as {@link dev.kaptan.service.MonotonicClock}
@@ -40,7 +46,17 @@ public final class ControllerFactory implements AutoCloseable {
     public <K> Controller<K> controller(String name, int workers, Reconciler<K> reconciler) {
         var metrics = new WorkQueueMetrics(registry, name);
         var queue = new WorkQueue<K>(Backoff.PER_KEY, delayer, clock, metrics);
+        queues.put(name, queue);
         return new Controller<>(name, workers, queue, reconciler, metrics);
+    }
+
+    /** Returns the names of the controllers that have a key ready or in progress. */
+    public List<String> busy() {
+        return queues.entrySet().stream()
+                .filter(each -> each.getValue().hasWork())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** Returns the monotonic clock of the work queues. It does not track the time of day. */

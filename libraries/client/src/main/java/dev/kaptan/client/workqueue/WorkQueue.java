@@ -168,6 +168,16 @@ public final class WorkQueue<K> {
         }
     }
 
+    /** Returns whether a key is ready or being processed. Delayed keys do not count. */
+    boolean hasWork() {
+        lock.lock();
+        try {
+            return !dirty.isEmpty() || !processing.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Drops all queued keys and makes blocked {@code take} calls return null. */
     public void close() {
         lock.lock();

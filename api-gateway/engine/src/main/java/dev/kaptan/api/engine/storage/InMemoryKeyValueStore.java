@@ -30,6 +30,9 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     private long revision = 1;
     private long compacted;
 
+    /** No entry expires before this time. */
+    private Instant nextExpiry = Instant.MAX;
+
     public InMemoryKeyValueStore(Clock clock) {
         this.clock = clock;
     }
@@ -125,7 +128,9 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
             String key, byte[] value, long expectedModRevision, long ttlSeconds) {
         WriteOutcome outcome = put(key, value, expectedModRevision);
         if (outcome instanceof WriteOutcome.Done) {
-            expiries.put(key, clock.instant().plusSeconds(ttlSeconds));
+            var expiry = clock.instant().plusSeconds(ttlSeconds);
+            expiries.put(key, expiry);
+            nextExpiry = expiry.isBefore(nextExpiry) ? expiry : nextExpiry;
         }
         return outcome;
     }
@@ -154,7 +159,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
 
     /** Deletes the entries whose TTL has expired. */
     public synchronized void expire() {
-        if (expiries.isEmpty()) {
+        if (expiries.isEmpty() || clock.instant().isBefore(nextExpiry)) {
             return;
         }
         Instant now = clock.instant();
@@ -169,6 +174,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
             }
         }
         dead.forEach(this::remove);
+        nextExpiry = expiries.values().stream().min(Instant::compareTo).orElse(Instant.MAX);
     }
 
     /** Discards the history before a revision. Lists and watches at older revisions then fail. */
@@ -176,6 +182,11 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
         requireRetained(before);
         compacted = before;
         history.removeIf(historyEntry -> historyEntry.revision() <= before);
+    }
+
+    /** Returns whether every watch's listener has handled all events so far. */
+    public boolean isIdle() {
+        return watches.stream().allMatch(InMemoryWatch::isIdle);
     }
 
     /** Fails all watches, simulating a lost connection. */

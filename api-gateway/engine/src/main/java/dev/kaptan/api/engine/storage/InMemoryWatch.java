@@ -4,6 +4,7 @@ import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Delivers events to a listener in order, on its own thread. */
 final class InMemoryWatch implements AutoCloseable {
@@ -11,6 +12,7 @@ final class InMemoryWatch implements AutoCloseable {
     private final String prefix;
     private final KeyValueStore.Listener listener;
     private final LinkedBlockingQueue<Runnable> deliveries = new LinkedBlockingQueue<>();
+    private final AtomicInteger unfinished = new AtomicInteger();
     private final Thread thread;
 
     InMemoryWatch(String prefix, KeyValueStore.Listener listener) {
@@ -23,15 +25,25 @@ final class InMemoryWatch implements AutoCloseable {
         try {
             while (true) {
                 deliveries.take().run();
+                unfinished.decrementAndGet();
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private void enqueue(Runnable delivery) {
+        unfinished.incrementAndGet();
+        deliveries.add(delivery);
+    }
+
+    boolean isIdle() {
+        return unfinished.get() == 0;
+    }
+
     void offer(long revision, KeyValueStore.Event event) {
         if (keyOf(event).startsWith(prefix)) {
-            deliveries.add(() -> listener.events(revision, List.of(event)));
+            enqueue(() -> listener.events(revision, List.of(event)));
         }
     }
 
@@ -43,11 +55,11 @@ final class InMemoryWatch implements AutoCloseable {
     }
 
     void progress(long revision) {
-        deliveries.add(() -> listener.progress(revision));
+        enqueue(() -> listener.progress(revision));
     }
 
     void fail(StoreException cause) {
-        deliveries.add(() -> {
+        enqueue(() -> {
             listener.failed(cause);
             close();
         });

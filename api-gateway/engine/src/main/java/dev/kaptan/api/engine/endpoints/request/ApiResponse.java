@@ -34,6 +34,14 @@ public sealed interface ApiResponse {
             headers = Map.copyOf(headers);
         }
 
+        /** Returns the values of the {@code Warning} headers (RFC 7234, section 5.5). */
+        public List<String> warningHeaders() {
+            return warnings.stream()
+                    .map(text -> text.replace("\\", "\\\\").replace("\"", "\\\""))
+                    .map(text -> "299 - \"" + text.replaceAll("\\p{Cntrl}", " ") + '"')
+                    .toList();
+        }
+
         @Override
         public Document warning(String text) {
             var all = new ArrayList<>(warnings);
@@ -147,6 +155,11 @@ public sealed interface ApiResponse {
          * the sink throws. Blocks the calling thread; an interrupt ends it.
          */
         void copyTo(Sink sink) throws IOException, InterruptedException;
+
+        /** Returns whether {@link #copyTo} has passed on every event and waits for the next. */
+        default boolean isCaughtUp() {
+            return false;
+        }
 
         /** Receives frames. {@code flush} is called when no further frame is ready. */
         interface Sink {

@@ -10,6 +10,8 @@ import dev.kaptan.api.engine.storage.cache.CacheWatcher;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
 import dev.kaptan.api.model.status.ApiException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,8 +46,7 @@ public final class WatchHandler {
         var encoder = new ResourceWatchEncoder(resource, format, clock);
         var timeout = Duration.ofSeconds(Math.min(seconds(options), MAX_TIMEOUT_SECONDS));
         return new ApiResponse.Watch(
-                format.streamType(),
-                sink -> copy(resource.cache(), options, encoder, timeout, sink));
+                format.streamType(), new CacheFrames(resource.cache(), options, encoder, timeout));
     }
 
     /** Ends all watches. Later watches end after sending the current state. */
@@ -64,29 +65,51 @@ public final class WatchHandler {
      * Subscribes to the cache and streams its events. Subscribing only when streaming starts avoids
      * a leak if the HTTP layer never starts the watch.
      */
-    private void copy(
-            WatchCache cache,
-            ListOptions options,
-            ResourceWatchEncoder encoder,
-            Duration timeout,
-            Sink sink)
-            throws IOException, InterruptedException {
-        CacheWatcher cacheWatcher;
-        try {
-            cacheWatcher = subscribe(cache, options);
-        } catch (ApiException expired) {
-            sink.frame(encoder.error(expired.status()));
-            sink.flush();
-            return;
+    private final class CacheFrames implements ApiResponse.Frames {
+
+        private final WatchCache cache;
+        private final ListOptions options;
+        private final ResourceWatchEncoder encoder;
+        private final Duration timeout;
+        private volatile @Nullable CacheWatcher subscription;
+
+        CacheFrames(
+                WatchCache cache,
+                ListOptions options,
+                ResourceWatchEncoder encoder,
+                Duration timeout) {
+            this.cache = cache;
+            this.options = options;
+            this.encoder = encoder;
+            this.timeout = timeout;
         }
-        try (cacheWatcher) {
-            running.add(cacheWatcher);
-            if (ending) {
-                cacheWatcher.end();
+
+        @Override
+        public void copyTo(Sink sink) throws IOException, InterruptedException {
+            CacheWatcher cacheWatcher;
+            try {
+                cacheWatcher = subscribe(cache, options);
+            } catch (ApiException expired) {
+                sink.frame(encoder.error(expired.status()));
+                sink.flush();
+                return;
             }
-            new WatchStream(cacheWatcher, options, encoder, timeout).copyTo(sink);
-        } finally {
-            running.remove(cacheWatcher);
+            subscription = cacheWatcher;
+            try (cacheWatcher) {
+                running.add(cacheWatcher);
+                if (ending) {
+                    cacheWatcher.end();
+                }
+                new WatchStream(cacheWatcher, options, encoder, timeout).copyTo(sink);
+            } finally {
+                running.remove(cacheWatcher);
+            }
+        }
+
+        @Override
+        public boolean isCaughtUp() {
+            var cacheWatcher = subscription;
+            return cacheWatcher != null && cacheWatcher.hasBlockedReader();
         }
     }
 

@@ -146,6 +146,16 @@ public final class CacheWatcher implements AutoCloseable {
         queue.clear();
     }
 
+    /** Returns whether no event is queued and a thread is blocked in {@link #poll}. */
+    public boolean hasBlockedReader() {
+        lock.lock();
+        try {
+            return queue.isEmpty() && lock.hasWaiters(arrived);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     public boolean idle() {
         lock.lock();
         try {
