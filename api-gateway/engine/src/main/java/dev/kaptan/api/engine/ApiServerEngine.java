@@ -194,7 +194,7 @@ final class ApiServerEngine implements ApiServer {
                         deletion,
                         RULES,
                         new CrdConverterFactory(
-                                new WebhookEndpointResolver(resources),
+                                new WebhookEndpointResolver(resources, config.webhooks()),
                                 config.webhooks(),
                                 config.random()),
                         config.clock());
@@ -286,7 +286,7 @@ final class ApiServerEngine implements ApiServer {
     private AdmissionChain admission() {
         var hooks =
                 new AdmissionWebhookInvoker(
-                        new WebhookEndpointResolver(resources),
+                        new WebhookEndpointResolver(resources, config.webhooks()),
                         config.webhooks(),
                         config.random(),
                         () -> serving);

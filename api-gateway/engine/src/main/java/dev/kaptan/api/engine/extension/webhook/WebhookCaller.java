@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.extension.webhook;
 
+import org.jspecify.annotations.Nullable;
+
 import java.net.URI;
 import java.time.Duration;
 
@@ -30,4 +32,12 @@ public interface WebhookCaller {
      *     in time
      */
     byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout);
+
+    /**
+     * Returns the scheme, host and port that replace a Service's endpoints, or null to use them.
+     * Only test clusters replace any.
+     */
+    default @Nullable URI route(String namespace, String service) {
+        return null;
+    }
 }

@@ -28,8 +28,10 @@ public final class WebhookEndpointResolver {
 
     private final ServedResource services;
     private final ServedResource slices;
+    private final WebhookCaller caller;
 
-    public WebhookEndpointResolver(ServedResources resources) {
+    public WebhookEndpointResolver(ServedResources resources, WebhookCaller caller) {
+        this.caller = caller;
         this.services = resources.require("", "v1", "services");
         this.slices = resources.require("discovery.k8s.io", "v1", "endpointslices");
     }
@@ -58,6 +60,12 @@ public final class WebhookEndpointResolver {
         String rest = (path.startsWith("/") ? path : "/" + path) + query;
         String serverName = name + "." + namespace + ".svc";
         String shown = "https://" + serverName + ":" + port + rest;
+        URI route = caller.route(namespace, name);
+        if (route != null) {
+            boolean tls = route.getScheme().equals("https");
+            return new WebhookEndpoint(
+                    uri(route + rest), serverName, tls ? authorities : "", shown);
+        }
         try {
             URI uri = uri("https://" + address(namespace, name, port) + rest);
             return new WebhookEndpoint(uri, serverName, authorities, shown);
