@@ -48,11 +48,13 @@
     <module>api-gateway/app</module>
     <module>scheduler-service</module>
     <module>controller-service</module>
+    <module>node-agent/linux</module>
     <module>node-agent/runtime</module>
     <module>node-agent/network</module>
     <module>node-agent/app</module>
-    <module>junit/core</module>
-    <module>junit/spring</module>
+    <module>junit/api</module>
+    <module>junit/runtime</module>
+    <module>junit/bundle</module>
     <module>cli</module>
     <module>cli/archive</module>
     <module>testing/store-robustness</module>
@@ -244,6 +246,21 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-junit-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-junit-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-linux</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,6 +13,12 @@
   <name>Kaptan :: node-agent</name>
   <description>Kubelet over a ContainerRuntime port with a docker-java adapter</description>
 
+  <properties>
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -13,7 +13,17 @@
   <name>Kaptan :: container-runtime</name>
   <description>The ContainerRuntime port and its adapters, to Docker and to the CRI. No Spring, no Kubernetes</description>
 
+  <properties>
+    <!-- kaptan-junit loads this module in Java 21 projects. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+
   <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-linux</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-support</artifactId>

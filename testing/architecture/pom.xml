@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-junit</artifactId>
+      <artifactId>kaptan-junit-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

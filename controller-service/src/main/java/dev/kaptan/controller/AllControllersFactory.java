@@ -43,9 +43,126 @@ import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Creates all controllers. */
 final class AllControllersFactory implements ControlLoopFactory {
+    private record Entry(
+            String name,
+            BiFunction<AllControllersFactory, ControllerContext, ControlLoop> create) {}
+
+    /** The controllers that run unless they are disabled. The others depend on a setting. */
+    private static final List<Entry> STANDARD =
+            List.of(
+                    new Entry(
+                            "serviceaccount-controller",
+                            (all, context) ->
+                                    NamespaceDefaultsController.ofServiceAccounts(context)),
+                    new Entry(
+                            "deployment-controller",
+                            (all, context) -> new DeploymentController(context)),
+                    new Entry(
+                            "replicaset-controller",
+                            (all, context) -> ReplicaController.ofReplicaSets(context)),
+                    new Entry(
+                            "replicationcontroller-controller",
+                            (all, context) -> ReplicaController.ofReplicationControllers(context)),
+                    new Entry("job-controller", (all, context) -> new JobController(context)),
+                    new Entry(
+                            "ttl-after-finished-controller",
+                            (all, context) -> new TtlAfterFinishedController(context)),
+                    new Entry(
+                            "statefulset-controller",
+                            (all, context) -> new StatefulSetController(context)),
+                    new Entry(
+                            "daemonset-controller",
+                            (all, context) -> new DaemonSetController(context)),
+                    new Entry(
+                            "cronjob-controller", (all, context) -> new CronJobController(context)),
+                    new Entry(
+                            "disruption-controller",
+                            (all, context) -> new DisruptionController(context)),
+                    new Entry(
+                            "disruption-controller",
+                            (all, context) -> new StaleDisruptionController(context)),
+                    new Entry(
+                            "endpointslice-controller",
+                            (all, context) -> new EndpointSliceController(context)),
+                    new Entry(
+                            "endpoints-controller",
+                            (all, context) -> new EndpointsController(context)),
+                    new Entry(
+                            "endpointslice-mirroring-controller",
+                            (all, context) -> new EndpointSliceMirroringController(context)),
+                    new Entry(
+                            "namespace-controller",
+                            (all, context) -> new NamespaceController(context)),
+                    new Entry(
+                            "garbage-collector-controller",
+                            (all, context) -> new GarbageCollectorController(context)),
+                    new Entry(
+                            "node-lifecycle-controller",
+                            (all, context) ->
+                                    new NodeLifecycleController(
+                                            all.settings.nodeMonitorGracePeriod(),
+                                            all.settings.nodeEviction(),
+                                            all.heartbeats,
+                                            context)),
+                    new Entry(
+                            "taint-eviction-controller",
+                            (all, context) -> new TaintEvictionController(context)),
+                    new Entry(
+                            "pod-garbage-collector-controller",
+                            (all, context) ->
+                                    new PodGcController(
+                                            all.settings.terminatedPodThreshold(), context)),
+                    new Entry(
+                            "clusterrole-aggregation-controller",
+                            (all, context) -> new ClusterRoleAggregationController(context)),
+                    new Entry(
+                            "persistentvolume-binder-controller",
+                            (all, context) -> new PersistentVolumeController(context)),
+                    new Entry(
+                            "persistentvolume-attach-detach-controller",
+                            (all, context) -> new AttachDetachController(context)),
+                    new Entry(
+                            "default-storageclass-controller",
+                            (all, context) -> new DefaultStorageClassController(context)),
+                    new Entry(
+                            "persistentvolume-protection-controller",
+                            (all, context) -> new VolumeProtectionController(context)),
+                    new Entry(
+                            "ephemeral-volume-controller",
+                            (all, context) -> new EphemeralVolumeController(context)),
+                    new Entry(
+                            "resourceclaim-controller",
+                            (all, context) -> new ResourceClaimController(context)),
+                    new Entry(
+                            "resourcequota-controller",
+                            (all, context) -> new ResourceQuotaController(context)),
+                    new Entry(
+                            "horizontal-pod-autoscaler-controller",
+                            (all, context) -> new HorizontalPodAutoscalerController(context)),
+                    new Entry(
+                            "service-cidr-controller",
+                            (all, context) -> new ServiceCidrController(context)),
+                    new Entry(
+                            "node-ipam-controller",
+                            (all, context) ->
+                                    new NodeIpamController(all.settings.clusterCidr(), context)),
+                    new Entry(
+                            "token-cleaner-controller",
+                            (all, context) -> new BootstrapTokenController(context)),
+                    new Entry(
+                            "certificatesigningrequest-approving-controller",
+                            (all, context) -> CsrControllerFactory.approving(context)),
+                    new Entry(
+                            "certificatesigningrequest-cleaner-controller",
+                            (all, context) -> CsrControllerFactory.cleaning(context)));
+
     private final ControllerSettings settings;
     private final NodeHeartbeatTracker heartbeats;
 
@@ -55,50 +172,21 @@ final class AllControllersFactory implements ControlLoopFactory {
         this.heartbeats = heartbeats;
     }
 
+    static Set<String> names() {
+        return STANDARD.stream().map(Entry::name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
     @Override
     public List<ControlLoop> create(ControllerContext context) {
         var loops = new ArrayList<ControlLoop>();
-        loops.add(NamespaceDefaultsController.ofServiceAccounts(context));
+        for (var entry : STANDARD) {
+            if (!settings.disabled().contains(entry.name())) {
+                loops.add(entry.create().apply(this, context));
+            }
+        }
         if (settings.rootCa() != null) {
             loops.add(NamespaceDefaultsController.ofRootCa(settings.rootCa(), context));
         }
-        loops.add(new DeploymentController(context));
-        loops.add(ReplicaController.ofReplicaSets(context));
-        loops.add(ReplicaController.ofReplicationControllers(context));
-        loops.add(new JobController(context));
-        loops.add(new TtlAfterFinishedController(context));
-        loops.add(new StatefulSetController(context));
-        loops.add(new DaemonSetController(context));
-        loops.add(new CronJobController(context));
-        loops.add(new DisruptionController(context));
-        loops.add(new StaleDisruptionController(context));
-        loops.add(new EndpointSliceController(context));
-        loops.add(new EndpointsController(context));
-        loops.add(new EndpointSliceMirroringController(context));
-        loops.add(new NamespaceController(context));
-        loops.add(new GarbageCollectorController(context));
-        loops.add(
-                new NodeLifecycleController(
-                        settings.nodeMonitorGracePeriod(),
-                        settings.nodeEviction(),
-                        heartbeats,
-                        context));
-        loops.add(new TaintEvictionController(context));
-        loops.add(new PodGcController(settings.terminatedPodThreshold(), context));
-        loops.add(new ClusterRoleAggregationController(context));
-        loops.add(new PersistentVolumeController(context));
-        loops.add(new AttachDetachController(context));
-        loops.add(new DefaultStorageClassController(context));
-        loops.add(new VolumeProtectionController(context));
-        loops.add(new EphemeralVolumeController(context));
-        loops.add(new ResourceClaimController(context));
-        loops.add(new ResourceQuotaController(context));
-        loops.add(new HorizontalPodAutoscalerController(context));
-        loops.add(new ServiceCidrController(context));
-        loops.add(new NodeIpamController(settings.clusterCidr(), context));
-        loops.add(new BootstrapTokenController(context));
-        loops.add(CsrControllerFactory.approving(context));
-        loops.add(CsrControllerFactory.cleaning(context));
         if (settings.authority() != null) {
             loops.add(CsrControllerFactory.signing(settings.authority(), context));
         }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs all controllers of a cluster, without Spring. The counterpart of kube-controller-manager.
@@ -73,6 +74,18 @@ public final class ControllerManager implements AutoCloseable {
     /** Returns the informers that have not synced yet; empty while on standby. */
     public List<String> unsynced() {
         return leadership.unsynced();
+    }
+
+    /**
+     * Returns whether the controllers have started and none of their informers is still listing.
+     */
+    public boolean isPastListing() {
+        return leadership.isPastListing();
+    }
+
+    /** Returns the names that {@link ControllerSettings#disabled} accepts. */
+    public static Set<String> controllerNames() {
+        return AllControllersFactory.names();
     }
 
     /** Stops all controllers; they make no writes afterwards. */

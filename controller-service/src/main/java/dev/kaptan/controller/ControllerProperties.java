@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * The configuration properties of the controller service.
@@ -119,7 +120,8 @@ public record ControllerProperties(
                         secondaryNodeEvictionRate,
                         unhealthyZoneThreshold,
                         largeClusterSizeThreshold),
-                terminatedPodThreshold);
+                terminatedPodThreshold,
+                Set.of());
     }
 
     private static void requireRange(String property, String range) {

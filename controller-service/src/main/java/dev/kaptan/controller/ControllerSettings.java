@@ -7,6 +7,7 @@ import dev.kaptan.helpers.net.Ipv4Cidr;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * The settings of the controllers, independent of Spring.
@@ -23,6 +24,7 @@ import java.time.Duration;
  *     unreachable
  * @param nodeEviction the rates at which Pods are evicted from unreachable Nodes
  * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
+ * @param disabled the controllers that do not run, by their names in kube-controller-manager
  */
 public record ControllerSettings(
         Ipv4Cidr clusterCidr,
@@ -33,4 +35,5 @@ public record ControllerSettings(
         int maxConcurrentWrites,
         Duration nodeMonitorGracePeriod,
         EvictionRates nodeEviction,
-        int terminatedPodThreshold) {}
+        int terminatedPodThreshold,
+        Set<String> disabled) {}

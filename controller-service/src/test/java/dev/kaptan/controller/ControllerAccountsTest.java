@@ -150,6 +150,7 @@ class ControllerAccountsTest {
                 1,
                 Duration.ofDays(1),
                 EvictionRates.DEFAULT,
-                1);
+                1,
+                Set.of());
     }
 }

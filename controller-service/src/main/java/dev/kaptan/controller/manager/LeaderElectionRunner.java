@@ -86,6 +86,14 @@ public final class LeaderElectionRunner implements AutoCloseable {
         return current == null ? List.of() : current.unsynced();
     }
 
+    /**
+     * Returns whether the controllers have started and none of their informers is still listing.
+     */
+    public boolean isPastListing() {
+        var current = term.get();
+        return current != null && current.isPastListing();
+    }
+
     @Override
     public void close() {
         if (candidate == null) {

@@ -73,6 +73,10 @@ final class LeaderTerm implements AutoCloseable {
         }
     }
 
+    boolean isPastListing() {
+        return starter.getState() == Thread.State.TERMINATED && informers.isPastListing();
+    }
+
     List<String> unsynced() {
         return informers.unsynced();
     }

@@ -55,6 +55,9 @@ class DependencyRulesTest {
         "dev.kaptan.client..",
         "dev.kaptan.scheduler..",
         "dev.kaptan.controller..",
+        "dev.kaptan.agent.simulated..",
+        "dev.kaptan.agent.worker..",
+        "dev.kaptan.testcluster..",
         "dev.kaptan.junit.."
     };
 
@@ -119,6 +122,29 @@ class DependencyRulesTest {
         var owner = access.getTargetOwner();
         return (owner.isEquivalentTo(Thread.class) || owner.isEquivalentTo(Executors.class))
                 && access.getTarget().getName().contains("Virtual");
+    }
+
+    @Test
+    void theJunitBridgeHasOnlyJdkTypes() {
+        classes()
+                .that()
+                .resideInAPackage("dev.kaptan.junit.internal..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("dev.kaptan.junit.internal..", "java..", "org.jspecify..")
+                .because("the cluster's class loader sees nothing else of a test's class path")
+                .check(kaptan);
+    }
+
+    @Test
+    void theTestClusterDoesNotDependOnThePublicJunitApi() {
+        noClasses()
+                .that(resideInAPackage("dev.kaptan.testcluster.."))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("dev.kaptan.junit", "org.springframework.."))
+                .because("its class loader has neither")
+                .check(kaptan);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.resize.AllocationManager;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.resource.ResourceLists;
+import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -54,6 +55,14 @@ public final class PredicateAdmitHandler {
 
         /** Reads the Node from the API server; null if it does not exist. */
         @Nullable Node current();
+
+        /** Returns the allocatable resources of the cached Node; none if it is unknown. */
+        default ComputeResourceAmounts allocatable() {
+            var node = cached();
+            return node == null || node.getStatus() == null
+                    ? ComputeResourceAmounts.NONE
+                    : ResourceLists.resources(node.getStatus().getAllocatable());
+        }
     }
 
     /**

@@ -23,11 +23,13 @@ import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.plugin.PluginWatcher;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
+import dev.kaptan.agent.simulated.ContainerSimulator;
+import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedPodRewriter;
 import dev.kaptan.agent.staticpod.MirrorPodSyncer;
 import dev.kaptan.agent.staticpod.StaticPodSource;
-import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.PodEventSink;
+import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.ActuatorConfiguration;
@@ -87,10 +89,20 @@ public class AgentConfiguration {
         return Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("agent-", 0).factory());
     }
 
+    /** Looks the Pods up lazily, because their source depends on the container runtime. */
+    @Bean
+    ContainerSimulator containerSimulator(ObjectProvider<NodePodSource> pods) {
+        return new ContainerSimulator(uid -> pods.getObject().pod(uid), PodScript.NONE);
+    }
+
     @Bean(destroyMethod = "close")
     ContainerRuntime containerRuntime(
-            AgentProperties properties, MeterRegistry registry, ObjectProvider<PodTracer> trace) {
-        var runtime = InstrumentedRuntime.of(ContainerRuntimeFactory.of(properties), registry);
+            AgentProperties properties,
+            ContainerSimulator simulator,
+            MeterRegistry registry,
+            ObjectProvider<PodTracer> trace) {
+        var runtime =
+                InstrumentedRuntime.of(ContainerRuntimeFactory.of(properties, simulator), registry);
         var traced = trace.getIfAvailable();
         return traced == null ? runtime : TracedRuntime.of(runtime, traced);
     }
@@ -148,9 +160,8 @@ public class AgentConfiguration {
     }
 
     @Bean
-    RuntimePodCache runtimeView(
-            ContainerRuntime runtime, VolumeManager volumes, MeterRegistry registry) {
-        return new RuntimePodCache(runtime, volumes::owns, new PlegMetrics(registry));
+    RuntimePodCache runtimeView(ContainerRuntime runtime, PodHost host, MeterRegistry registry) {
+        return new RuntimePodCache(runtime, host::owns, new PlegMetrics(registry));
     }
 
     @Bean
@@ -207,7 +218,7 @@ public class AgentConfiguration {
             AgentProperties properties,
             NodePodSource pods,
             RuntimePodCache view,
-            VolumeManager volumes,
+            PodHost host,
             PodWorkers workers,
             ContainerRuntime runtime,
             NodeStatusReporter reporter,
@@ -240,7 +251,7 @@ public class AgentConfiguration {
                 WatchedResource.of(Pod.class, "spec.nodeName=" + properties.nodeName()),
                 pods,
                 view,
-                volumes,
+                host,
                 workers,
                 runtime,
                 reporter,

@@ -3,7 +3,7 @@ package dev.kaptan.agent.boot;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
-import dev.kaptan.agent.volume.VolumeManager;
+import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.cache.InformerEventHandler;
@@ -43,7 +43,7 @@ final class AgentLoop implements SmartLifecycle {
     private final WatchedResource<Pod> boundPods;
     private final NodePodSource pods;
     private final RuntimePodCache view;
-    private final VolumeManager volumes;
+    private final PodHost host;
     private final PodWorkers workers;
     private final ContainerRuntime runtime;
     private final NodeStatusReporter reporter;
@@ -63,7 +63,7 @@ final class AgentLoop implements SmartLifecycle {
             WatchedResource<Pod> boundPods,
             NodePodSource pods,
             RuntimePodCache view,
-            VolumeManager volumes,
+            PodHost host,
             PodWorkers workers,
             ContainerRuntime runtime,
             NodeStatusReporter reporter,
@@ -74,7 +74,7 @@ final class AgentLoop implements SmartLifecycle {
         this.boundPods = boundPods;
         this.pods = pods;
         this.view = view;
-        this.volumes = volumes;
+        this.host = host;
         this.workers = workers;
         this.runtime = runtime;
         this.reporter = reporter;
@@ -146,7 +146,7 @@ final class AgentLoop implements SmartLifecycle {
     private void resyncAll() {
         var uids = new HashSet<>(pods.uids());
         uids.addAll(view.all().keySet());
-        uids.addAll(volumes.uids());
+        uids.addAll(host.uids());
         uids.forEach(workers::resync);
     }
 

@@ -1,11 +1,10 @@
 package dev.kaptan.agent.boot;
 
 import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.agent.simulated.SimulatedContainerScript;
+import dev.kaptan.agent.simulated.ContainerSimulator;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogRotation;
-import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.cri.CriRuntime;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
@@ -22,16 +21,15 @@ import java.time.Clock;
 /** Connects to the container runtime that the properties select. */
 final class ContainerRuntimeFactory {
 
-    /** A simulated node has 32 CPUs and 256 GiB, so that production-sized workloads fit. */
-    private static final RuntimeInfo SIMULATED =
-            InMemoryContainerRuntime.runtimeInfo("simulated", 32, 256L << 30);
-
     private ContainerRuntimeFactory() {}
 
-    static ContainerRuntime of(AgentProperties properties) {
+    /**
+     * @param simulator the source of simulated containers, used only by a simulated node
+     */
+    static ContainerRuntime of(AgentProperties properties, ContainerSimulator simulator) {
         if (properties.simulated()) {
             return new InMemoryContainerRuntime(
-                    Clock.systemUTC(), new SimulatedContainerScript(), SIMULATED);
+                    Clock.systemUTC(), simulator, ContainerSimulator.NODE);
         }
         var logs =
                 new LogRotation(

@@ -13,7 +13,6 @@ import dev.kaptan.agent.eviction.SignalObserver;
 import dev.kaptan.agent.eviction.StorageLimitEnforcer;
 import dev.kaptan.agent.image.ImageGarbageCollector;
 import dev.kaptan.agent.image.PulledImageTracker;
-import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.volume.ImageVolumeStore;
 import dev.kaptan.agent.volume.VolumeManager;
@@ -24,9 +23,6 @@ import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.runtime.ContainerRuntime;
 
-import io.fabric8.kubernetes.api.model.Pod;
-
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -130,21 +126,6 @@ class EvictionConfiguration {
 
     @Bean
     NodeEvictionState evictionState(PendingEvictions evictions, EvictionManager pressure) {
-        return new NodeEvictionState() {
-            @Override
-            public @Nullable PodEviction eviction(String uid) {
-                return evictions.of(uid);
-            }
-
-            @Override
-            public @Nullable String rejectionMessage(Pod pod) {
-                return pressure.rejectionMessage(pod);
-            }
-
-            @Override
-            public void forget(String uid) {
-                evictions.forget(uid);
-            }
-        };
+        return evictions.state(pressure::rejectionMessage);
     }
 }

@@ -10,7 +10,6 @@ import dev.kaptan.agent.csi.CsiRegistrationHandler;
 import dev.kaptan.agent.csi.KubeletDirectory;
 import dev.kaptan.agent.device.DraApi;
 import dev.kaptan.agent.device.DraManager;
-import dev.kaptan.agent.device.DraPluginLookup;
 import dev.kaptan.agent.device.DraPluginManager;
 import dev.kaptan.agent.device.ResourceSliceWiper;
 import dev.kaptan.agent.node.NodeInfoCollector;
@@ -59,7 +58,7 @@ class KubeletPluginConfiguration {
             CdiProperties properties) {
         return new DraManager(
                 agent.dataDir().resolve("devices"),
-                agent.simulated() ? DraPluginLookup.SIMULATED : drivers,
+                drivers,
                 api,
                 new CdiDeviceInjector(
                         new CdiSpecReader(properties.specifications()),

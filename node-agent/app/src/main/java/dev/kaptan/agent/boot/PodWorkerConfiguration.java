@@ -29,6 +29,7 @@ import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.probe.ProbeManager;
+import dev.kaptan.agent.probe.Prober;
 import dev.kaptan.agent.reference.CachingConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -36,7 +37,9 @@ import dev.kaptan.agent.reference.RuntimeClassResolver;
 import dev.kaptan.agent.resize.AllocationCheckpoints;
 import dev.kaptan.agent.resize.AllocationManager;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
-import dev.kaptan.agent.simulated.SimulatedPersistentVolumeReader;
+import dev.kaptan.agent.simulated.ContainerSimulator;
+import dev.kaptan.agent.simulated.PodScript;
+import dev.kaptan.agent.simulated.SimulatedPodHost;
 import dev.kaptan.agent.volume.ClusterDnsSettings;
 import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
@@ -48,10 +51,12 @@ import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.ContainerKiller;
 import dev.kaptan.agent.worker.ContainerStarter;
 import dev.kaptan.agent.worker.LifecycleHookRunner;
+import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.NodeEvictionState;
 import dev.kaptan.agent.worker.PodActionExecutor;
 import dev.kaptan.agent.worker.PodAdmitHandlers;
 import dev.kaptan.agent.worker.PodEventSink;
+import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.agent.worker.PodNetworkRules;
 import dev.kaptan.agent.worker.PodResizer;
 import dev.kaptan.agent.worker.PodWorkerContext;
@@ -61,12 +66,9 @@ import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.agent.worker.TerminationMessageReader;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
-import dev.kaptan.client.resource.ResourceLists;
 import dev.kaptan.client.trace.PodTracer;
-import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.runtime.ContainerRuntime;
 
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
@@ -161,7 +163,6 @@ class PodWorkerConfiguration {
             CsiMounter drivers,
             ImageVolumeStore images,
             KubernetesClient client,
-            AgentProperties properties,
             MeterRegistry registry,
             InstantSource clock) {
         var claims = new ApiPersistentVolumeReader(client);
@@ -172,19 +173,35 @@ class PodWorkerConfiguration {
                 recent,
                 resources,
                 tokens,
-                properties.simulated()
-                        ? new SimulatedPersistentVolumeReader(
-                                claims, properties.dataDir().resolve("volumes"))
-                        : claims,
+                claims,
                 drivers,
                 images,
                 new VolumeMountMetrics(registry));
     }
 
     @Bean
-    TerminationMessageReader terminationMessages(
-            ContainerRuntime runtime, PodDirectories directories) {
-        return new TerminationMessageReader(runtime, directories);
+    PodHost podHost(
+            ContainerRuntime runtime,
+            PodDirectories directories,
+            VolumeManager volumes,
+            KubeletManagedFileWriter files,
+            ImagePuller images,
+            ImageVolumeStore imageVolumes,
+            DraManager devices,
+            RuntimeClassResolver classes,
+            KubernetesClient client,
+            AgentProperties properties) {
+        if (properties.simulated()) {
+            return new SimulatedPodHost(properties.nodeName(), client, runtime, PodScript.NONE);
+        }
+        var recursion = new RecursiveReadOnlyResolver(runtime::info, classes);
+        var mounts = new ContainerMountResolver(volumes, directories, files, recursion);
+        return new LocalPodHost(directories, volumes, files, mounts, images, imageVolumes, devices);
+    }
+
+    @Bean
+    TerminationMessageReader terminationMessages(ContainerRuntime runtime, PodHost host) {
+        return new TerminationMessageReader(runtime, host);
     }
 
     @Bean
@@ -224,8 +241,12 @@ class PodWorkerConfiguration {
     }
 
     @Bean
-    LifecycleHookRunner hooks(ProbeOrHookRunner handlerRunner, PodEventSink events) {
-        return new LifecycleHookRunner(handlerRunner, events);
+    LifecycleHookRunner hooks(
+            ProbeOrHookRunner handlerRunner,
+            ContainerSimulator simulator,
+            PodEventSink events,
+            AgentProperties properties) {
+        return new LifecycleHookRunner(properties.simulated() ? simulator : handlerRunner, events);
     }
 
     @Bean
@@ -238,17 +259,12 @@ class PodWorkerConfiguration {
             NodePodSource pods,
             ContainerRuntime runtime,
             RuntimePodCache view,
-            PodDirectories directories,
-            VolumeManager volumes,
-            KubeletManagedFileWriter files,
+            PodHost podHost,
             ConfigMapAndSecretSource configSource,
-            ImagePuller images,
-            ImageVolumeStore imageVolumes,
             ResourceFieldResolver resources,
             SharedInformers informers,
             LifecycleHookRunner hooks,
             PodResizer resizes,
-            DraManager devices,
             PodEventSink events,
             ObjectProvider<HostNetworkServices> services,
             ObjectProvider<SharedHostNetwork> host,
@@ -268,19 +284,12 @@ class PodWorkerConfiguration {
         var starts =
                 new ContainerStarter(
                         runtime,
-                        images,
-                        imageVolumes,
+                        podHost,
                         new EnvironmentResolver(configSource, resources),
                         new InformerServiceEnvSource(informers.of(Service.class)),
-                        new ContainerMountResolver(
-                                volumes,
-                                directories,
-                                files,
-                                new RecursiveReadOnlyResolver(runtime::info, classes)),
                         new ContainerSpecFactory(
                                 HostMemory.bytes(),
                                 new SeccompProfileLoader(properties.dataDir().resolve("seccomp"))),
-                        devices,
                         hooks,
                         events,
                         properties.address());
@@ -288,12 +297,10 @@ class PodWorkerConfiguration {
         return new PodActionExecutor(
                 runtime,
                 view,
-                volumes,
-                files,
+                podHost,
                 starts,
                 kills,
                 resizes,
-                devices,
                 events,
                 () -> here == null ? PodNetworkRules.NONE : here.get(),
                 properties.address(),
@@ -306,12 +313,14 @@ class PodWorkerConfiguration {
             NodePodSource pods,
             RuntimePodCache view,
             PodDirectories directories,
-            InformerNodeSource node) {
+            InformerNodeSource node,
+            AgentProperties properties) {
         return new AllocationManager(
-                new AllocationCheckpoints(directories::allocation),
+                new AllocationCheckpoints(
+                        uid -> properties.simulated() ? null : directories.allocation(uid)),
                 pods::all,
                 view::of,
-                () -> allocatable(node.cached()));
+                node::allocatable);
     }
 
     @Bean
@@ -338,18 +347,13 @@ class PodWorkerConfiguration {
                 new PredicateAdmitHandler(node, pods::all, view::of, allocations, evictions::add));
     }
 
-    private static ComputeResourceAmounts allocatable(@Nullable Node node) {
-        return node == null || node.getStatus() == null
-                ? ComputeResourceAmounts.NONE
-                : ResourceLists.resources(node.getStatus().getAllocatable());
-    }
-
     @Bean(destroyMethod = "close")
     PodWorkers podWorkers(
             NodePodSource pods,
             RuntimePodCache view,
             PodActionExecutor steps,
             ProbeOrHookRunner handlerRunner,
+            ContainerSimulator simulator,
             TerminationMessageReader messages,
             PodEventSink events,
             StaticPodAwareApiClient api,
@@ -362,7 +366,10 @@ class PodWorkerConfiguration {
             MeterRegistry registry,
             ExecutorService agentThreads) {
         var wakes = new ProbeResultListener(events);
-        var prober = new ProbeManager(handlerRunner, wakes, agentThreads, clock);
+        Prober prober =
+                properties.simulated()
+                        ? simulator
+                        : new ProbeManager(handlerRunner, wakes, agentThreads, clock);
         var tools =
                 new PodWorkerContext(
                         pods,

@@ -101,7 +101,7 @@ final class SecurityContextMerger {
                     throw violation(
                             "container has runAsNonRoot and image has an invalid user id (%d). (Must be 1-%d)"
                                     .formatted(uid, Integer.MAX_VALUE));
-            case ImageUser.Uid _ -> {}
+            case ImageUser.Uid valid -> {}
         }
     }
 

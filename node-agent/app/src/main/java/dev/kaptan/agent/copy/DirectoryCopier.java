@@ -1,5 +1,7 @@
 package dev.kaptan.agent.copy;
 
+import dev.kaptan.linux.NativeFileDescriptor;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;

@@ -24,7 +24,7 @@ import java.util.ArrayList;
  */
 public final class DraManager {
     private final ClaimInfoCache claimInfos;
-    private final DraPluginLookup drivers;
+    private final DraPluginManager drivers;
     private final DraApi api;
     private final CdiDeviceInjector cdi;
     private final String boot;
@@ -36,7 +36,7 @@ public final class DraManager {
      */
     public DraManager(
             Path directory,
-            DraPluginLookup drivers,
+            DraPluginManager drivers,
             DraApi api,
             CdiDeviceInjector cdi,
             String boot) {
@@ -72,13 +72,7 @@ public final class DraManager {
     }
 
     private ClaimInfo fetchAndValidate(Pod pod, PodClaimReference use) throws IOException {
-        var claim = api.claim(pod.getMetadata().getNamespace(), use.claim());
-        if (claim == null) {
-            throw PluginDriverException.of(
-                    "fetch ResourceClaim %s: resourceclaims.resource.k8s.io \"%s\" not found"
-                            .formatted(use.claim(), use.claim()));
-        }
-        var note = ResourceClaimValidator.of(pod, use, claim);
+        var note = ResourceClaimValidator.fetch(pod, use, api);
         for (var driverState : note.parts()) {
             var registered = drivers.require(driverState.driver());
         }

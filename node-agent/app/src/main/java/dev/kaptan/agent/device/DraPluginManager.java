@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * The DRA drivers that are registered on this node. If two have the same name, as during an
  * upgrade, the newer one is used.
  */
-public final class DraPluginManager extends DraPluginLookup implements PluginHandler {
+public final class DraPluginManager implements PluginHandler {
 
     /** The kubelet's timeout for each call. */
     public static final Duration TIMEOUT = Duration.ofSeconds(45);
@@ -87,7 +87,11 @@ public final class DraPluginManager extends DraPluginLookup implements PluginHan
         slices.wipeDue(this::isRegistered);
     }
 
-    @Override
+    /**
+     * Returns the client for the driver with the given name.
+     *
+     * @throws PluginDriverException with upstream's message if there is no such driver
+     */
     DraPluginClient require(String name) throws PluginDriverException {
         return all.reversed().stream()
                 .filter(driver -> driver.name().equals(name))

@@ -11,13 +11,33 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import java.util.List;
 
-/**
- * Checks that a Pod may use the devices of a ResourceClaim, with upstream's error messages. Has no
- * side effects.
- */
-final class ResourceClaimValidator {
+/** Checks that a Pod may use the devices of a ResourceClaim, with upstream's error messages. */
+public final class ResourceClaimValidator {
 
     private ResourceClaimValidator() {}
+
+    /**
+     * Validates all claims of a Pod.
+     *
+     * @throws PluginDriverException for the first claim that the Pod cannot use
+     */
+    public static void requireUsable(Pod pod, DraApi api) throws PluginDriverException {
+        for (var use : PodClaimReference.of(pod)) {
+            fetch(pod, use, api);
+        }
+    }
+
+    /** Reads and validates a claim, and returns what must be prepared for the Pod. */
+    static ClaimInfo fetch(Pod pod, PodClaimReference use, DraApi api)
+            throws PluginDriverException {
+        var claim = api.claim(pod.getMetadata().getNamespace(), use.claim());
+        if (claim == null) {
+            throw PluginDriverException.of(
+                    "fetch ResourceClaim %s: resourceclaims.resource.k8s.io \"%s\" not found"
+                            .formatted(use.claim(), use.claim()));
+        }
+        return of(pod, use, claim);
+    }
 
     /** Validates the claim and returns what must be prepared for the Pod. */
     static ClaimInfo of(Pod pod, PodClaimReference use, ResourceClaim claim)

@@ -2,6 +2,7 @@ package dev.kaptan.agent.eviction;
 
 import dev.kaptan.agent.plan.PodEviction;
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.worker.NodeEvictionState;
 import dev.kaptan.agent.worker.PodEventSink;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The Pods that are marked for eviction. Their Pod workers terminate them. */
 public final class PendingEvictions {
@@ -48,5 +50,29 @@ public final class PendingEvictions {
     /** Drops the entry of a terminated Pod. */
     public void forget(String uid) {
         byUid.remove(uid);
+    }
+
+    /**
+     * Returns these evictions as the Pod workers see them.
+     *
+     * @param pressure returns why node pressure prevents admitting a Pod, or null
+     */
+    public NodeEvictionState state(Function<Pod, @Nullable String> pressure) {
+        return new NodeEvictionState() {
+            @Override
+            public @Nullable PodEviction eviction(String uid) {
+                return of(uid);
+            }
+
+            @Override
+            public @Nullable String rejectionMessage(Pod pod) {
+                return pressure.apply(pod);
+            }
+
+            @Override
+            public void forget(String uid) {
+                PendingEvictions.this.forget(uid);
+            }
+        };
     }
 }

@@ -17,7 +17,7 @@ import java.net.Socket;
 import java.time.Duration;
 
 /** Runs a probe or lifecycle handler until it completes or times out. */
-public final class ProbeOrHookRunner {
+public final class ProbeOrHookRunner implements HookRunner {
     private final ContainerRuntime runtime;
 
     public ProbeOrHookRunner(ContainerRuntime runtime) {
@@ -31,6 +31,7 @@ public final class ProbeOrHookRunner {
         return run(probe.getExec(), probe.getHttpGet(), probe.getTcpSocket(), target, timeout);
     }
 
+    @Override
     public ProbeOrHookResult run(
             LifecycleHandler hook, ProbeOrHookTarget target, Duration timeout) {
         if (hook.getSleep() != null) {

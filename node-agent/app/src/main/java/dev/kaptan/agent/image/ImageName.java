@@ -3,7 +3,7 @@ package dev.kaptan.agent.image;
 import java.util.regex.Pattern;
 
 /** An image reference as written in a Pod spec. */
-record ImageName(String text) {
+public record ImageName(String text) {
     static final String DOCKER_HUB = "docker.io";
 
     /**
@@ -17,6 +17,20 @@ record ImageName(String text) {
                             + "(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*+)*+"
                             + "(?::[\\w][\\w.-]{0,127})?"
                             + "(?:@[a-z0-9]+:[0-9a-fA-F]{32,})?");
+
+    /**
+     * Checks the syntax of the reference.
+     *
+     * @throws ImagePullException with the reason InvalidImageName
+     */
+    public void requireValid() {
+        if (!isValid()) {
+            throw ImagePullException.of(
+                    "InvalidImageName",
+                    "Failed to apply default image tag \"%s\": couldn't parse image name: invalid reference format"
+                            .formatted(text));
+        }
+    }
 
     boolean isValid() {
         return REFERENCE.matcher(text).matches();

@@ -61,12 +61,7 @@ public final class ImagePuller {
             @Nullable String pullPolicy,
             BiConsumer<String, String> events) {
         var name = new ImageName(reference);
-        if (!name.isValid()) {
-            throw ImagePullException.of(
-                    "InvalidImageName",
-                    "Failed to apply default image tag \"%s\": couldn't parse image name: invalid reference format"
-                            .formatted(name.text()));
-        }
+        name.requireValid();
         var policy = policy(pullPolicy, name);
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {

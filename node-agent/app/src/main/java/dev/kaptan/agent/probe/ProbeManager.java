@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /** Runs one worker for each probe of each running container. */
-public final class ProbeManager {
+public final class ProbeManager implements Prober {
 
     /** Receives probe results. */
     public interface ProbeListener {
@@ -51,11 +51,7 @@ public final class ProbeManager {
         this.clock = clock;
     }
 
-    /**
-     * Starts workers for running containers and stops those of all others.
-     *
-     * @param address the Pod IP
-     */
+    @Override
     public void syncWorkers(Pod pod, ObservedPod observed, String address) {
         var uid = pod.getMetadata().getUid();
         var running = observed.running();
@@ -116,13 +112,13 @@ public final class ProbeManager {
         return health.getOrDefault(containerId, ProbeResults.UNPROBED);
     }
 
-    /** Returns the probe results of a Pod's running containers, by container ID. */
+    @Override
     public Map<String, ProbeResults> health(ObservedPod observed) {
         return observed.running().stream()
                 .collect(Collectors.toMap(Container::id, c -> of(c.id())));
     }
 
-    /** Stops all probes of a terminating Pod. */
+    @Override
     public void stop(String uid) {
         stopAllExcept(uid, Set.of());
     }

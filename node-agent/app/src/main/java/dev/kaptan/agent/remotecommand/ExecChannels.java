@@ -1,5 +1,7 @@
 package dev.kaptan.agent.remotecommand;
 
+import dev.kaptan.runtime.ExecResult;
+
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
@@ -63,6 +65,17 @@ public final class ExecChannels {
 
     void send(byte channel, byte[] data, int length) throws IOException {
         writer.send(channel, data, length);
+    }
+
+    /** Sends the output of a command that has already exited, then its exit code. */
+    public void sendResult(ExecResult result) throws IOException {
+        if (result.stdout().length > 0) {
+            send(STDOUT, result.stdout(), result.stdout().length);
+        }
+        if (result.stderr().length > 0) {
+            send(STDERR, result.stderr(), result.stderr().length);
+        }
+        sendExitStatus(result.exitCode());
     }
 
     /** Sends the exit code as a {@code metav1.Status}, in the format that client-go expects. */

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.resize;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -13,19 +15,23 @@ import java.util.function.Function;
 
 /** Persists allocated resources across agent restarts, in one checkpoint file per resized Pod. */
 public final class AllocationCheckpoints {
-    private final Function<String, Path> file;
+    private final Function<String, @Nullable Path> file;
 
     /**
-     * @param file returns a Pod's checkpoint file by UID
+     * @param file returns a Pod's checkpoint file by UID, or null to save nothing
      */
-    public AllocationCheckpoints(Function<String, Path> file) {
+    public AllocationCheckpoints(Function<String, @Nullable Path> file) {
         this.file = file;
     }
 
     PodAllocation read(String uid) {
+        var path = file.apply(uid);
+        if (path == null) {
+            return PodAllocation.NONE;
+        }
         try {
             var properties = new Properties();
-            properties.load(new StringReader(Files.readString(file.apply(uid))));
+            properties.load(new StringReader(Files.readString(path)));
             return PodAllocation.read(properties);
         } catch (NoSuchFileException neverResized) {
             return PodAllocation.NONE;
@@ -36,6 +42,9 @@ public final class AllocationCheckpoints {
 
     void write(String uid, PodAllocation allocation) {
         var path = file.apply(uid);
+        if (path == null) {
+            return;
+        }
         var text = new StringWriter();
         try {
             allocation.write().store(text, null);

@@ -1,105 +1,63 @@
 package dev.kaptan.agent.simulated;
 
-import dev.kaptan.client.simulation.SimulatedPodOutcome;
+import dev.kaptan.agent.spec.PodContainer;
 
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodSecurityContext;
-import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.SeccompProfile;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * Rewrites a Pod for a simulated node, removing its dependencies on images, the network and the
- * host. Each container's command becomes the name of the desired {@link SimulatedPodOutcome}.
- * References to ConfigMaps, Secrets and claims are kept, so the Pod still waits for missing ones.
+ * Removes the settings that depend on the host's kernel or files: user namespaces, AppArmor and
+ * Localhost seccomp profiles. A simulated node accepts them all.
  */
 public final class SimulatedPodRewriter {
 
-    private static final String ALWAYS = "Always";
-    private static final String NEVER_READY = SimulatedPodOutcome.NEVER_READY.text();
-
     private SimulatedPodRewriter() {}
 
-    /** Returns a rewritten copy of the Pod, which the agent runs in place of the original. */
+    /** Returns the Pod to run: the given one, or a copy without those settings. */
     public static Pod of(Pod pod) {
-        var spec = pod.getSpec();
-        var outcome = SimulatedPodOutcome.requestedBy(pod);
-        return new PodBuilder(pod)
-                .editSpec()
-                .withInitContainers(
-                        spec.getInitContainers().stream().map(SimulatedPodRewriter::init).toList())
-                .withContainers(
-                        spec.getContainers().stream().map(each -> with(each, outcome)).toList())
-                .withVolumes(spec.getVolumes().stream().map(SimulatedPodRewriter::volume).toList())
-                .withSecurityContext(security(spec.getSecurityContext()))
-                .withHostUsers(null)
-                .endSpec()
-                .build();
+        if (!dependsOnHost(pod)) {
+            return pod;
+        }
+        var copy = new PodBuilder(pod).editSpec().withHostUsers(null).endSpec().build();
+        var shared = copy.getSpec().getSecurityContext();
+        if (shared != null) {
+            shared.setAppArmorProfile(null);
+            shared.setSeccompProfile(null);
+        }
+        containerContexts(copy)
+                .forEach(own -> {
+                    own.setAppArmorProfile(null);
+                    own.setSeccompProfile(null);
+                });
+        return copy;
     }
 
-    private static Container init(Container container) {
-        return with(
-                container,
-                (ALWAYS.equals(container.getRestartPolicy())
-                                ? SimulatedPodOutcome.READY
-                                : SimulatedPodOutcome.SUCCEEDS)
-                        .text());
+    private static boolean dependsOnHost(Pod pod) {
+        var shared = pod.getSpec().getSecurityContext();
+        return Boolean.FALSE.equals(pod.getSpec().getHostUsers())
+                || (shared != null
+                        && dependsOnHost(shared.getAppArmorProfile(), shared.getSeccompProfile()))
+                || containerContexts(pod)
+                        .anyMatch(own ->
+                                dependsOnHost(own.getAppArmorProfile(), own.getSeccompProfile()));
     }
 
-    private static Container with(Container container, String outcome) {
-        return new ContainerBuilder(container)
-                .withCommand(outcome)
-                .withArgs(List.of())
-                .withImagePullPolicy("IfNotPresent")
-                .withSecurityContext(null)
-                .withVolumeMounts(List.of())
-                .withLifecycle(null)
-                .withLivenessProbe(null)
-                .withStartupProbe(null)
-                .withReadinessProbe(outcome.equals(NEVER_READY) ? failing() : null)
-                .build();
+    private static boolean dependsOnHost(
+            @Nullable AppArmorProfile appArmor, @Nullable SeccompProfile seccomp) {
+        return appArmor != null || (seccomp != null && "Localhost".equals(seccomp.getType()));
     }
 
-    /** Returns an exec probe, which always fails in a simulated container. */
-    private static Probe failing() {
-        return new ProbeBuilder().withNewExec().withCommand(NEVER_READY).endExec().build();
-    }
-
-    /** Replaces hostPath, emptyDir, CSI and NFS volumes with a plain emptyDir. */
-    private static Volume volume(Volume volume) {
-        return volume.getHostPath() == null
-                        && volume.getEmptyDir() == null
-                        && volume.getCsi() == null
-                        && volume.getNfs() == null
-                ? volume
-                : new VolumeBuilder()
-                        .withName(volume.getName())
-                        .withNewEmptyDir()
-                        .endEmptyDir()
-                        .build();
-    }
-
-    /**
-     * Drops security settings that a simulated node cannot apply. For example, {@code fsGroup}
-     * needs permissions that the agent may lack.
-     */
-    private static @Nullable PodSecurityContext security(@Nullable PodSecurityContext context) {
-        return context == null
-                ? null
-                : new PodSecurityContextBuilder(context)
-                        .withFsGroup(null)
-                        .withRunAsNonRoot(null)
-                        .withSeccompProfile(null)
-                        .withAppArmorProfile(null)
-                        .build();
+    private static Stream<SecurityContext> containerContexts(Pod pod) {
+        return PodContainer.all(pod).stream()
+                .map(each -> each.spec().getSecurityContext())
+                .filter(Objects::nonNull);
     }
 }

@@ -1,7 +1,6 @@
 /**
- * A node without real containers: its Pods become ready, or exit as their annotation specifies. It
- * reads the objects that Pods reference, and changes nothing on the host outside the agent's
- * directory.
+ * The node simulator: the node agent's Pod logic on an in-memory container runtime. It runs no
+ * process, writes no file and sends no probe.
  */
 @NullMarked
 package dev.kaptan.agent.simulated;

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.stats;
 
-import dev.kaptan.runtime.host.FileSystemUsage;
+import dev.kaptan.linux.FileSystemUsage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -116,9 +116,12 @@ final class ContainerStatusGenerator {
             var exit = ObservedPod.exit(latest);
             return exit != null && exit.exitCode() == 0 && !input.view().restartsWithAll(latest);
         }
-        return started(container, latest)
-                && (container.spec().getReadinessProbe() == null
-                        || input.view().health(latest).readiness()
-                                == ProbeResults.ProbeResult.SUCCESS);
+        if (!started(container, latest)) {
+            return false;
+        }
+        var readiness = input.view().health(latest).readiness();
+        return container.spec().getReadinessProbe() == null
+                ? readiness != ProbeResults.ProbeResult.FAILURE
+                : readiness == ProbeResults.ProbeResult.SUCCESS;
     }
 }

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.stats.VolumeStats;
-import dev.kaptan.runtime.host.FileSystemUsage;
+import dev.kaptan.linux.FileSystemUsage;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

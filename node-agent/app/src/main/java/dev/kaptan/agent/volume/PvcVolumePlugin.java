@@ -6,7 +6,6 @@ import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.agent.volume.PersistentVolumePlugin.BoundClaim;
-import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -65,9 +64,12 @@ final class PvcVolumePlugin implements VolumePlugin {
         if (isReady(link)) {
             return;
         }
-        var claim = claim(setup);
+        var resolver = new ClaimResolver(claims);
+        var claim = resolver.claim(setup.pod(), setup.volume());
         requireSameMode(setup, claim);
-        var claimed = new BoundClaim(setup.pod(), claim, volume(claim), readOnly(setup.volume()));
+        var claimed =
+                new BoundClaim(
+                        setup.pod(), claim, resolver.volume(claim), readOnly(setup.volume()));
         var hostPath = type(claimed.volume()).prepare(claimed);
         Files.createDirectories(link.getParent());
         Files.deleteIfExists(link);
@@ -151,53 +153,6 @@ final class PvcVolumePlugin implements VolumePlugin {
             type(volume)
                     .refresh(new BoundClaim(setup.pod(), claim, volume, readOnly(setup.volume())));
         }
-    }
-
-    private PersistentVolume volume(PersistentVolumeClaim claim) {
-        var meta = claim.getMetadata();
-        var name = claim.getSpec().getVolumeName();
-        if (name == null
-                || name.isEmpty()
-                || claim.getStatus() == null
-                || !"Bound".equals(claim.getStatus().getPhase())) {
-            throw PodConfigException.of(
-                    "error processing PVC %s/%s: PVC is not bound"
-                            .formatted(meta.getNamespace(), meta.getName()));
-        }
-        var volume = claims.volume(name);
-        if (volume == null) {
-            throw PodConfigException.notFound("persistentvolume", name);
-        }
-        var holder = volume.getSpec().getClaimRef();
-        if (holder == null || !Objects.equals(holder.getUid(), meta.getUid())) {
-            throw PodConfigException.of(
-                    "PV %s is bound to a different claim than %s/%s"
-                            .formatted(name, meta.getNamespace(), meta.getName()));
-        }
-        return volume;
-    }
-
-    private PersistentVolumeClaim claim(VolumeSetupContext setup) {
-        var pod = setup.pod().getMetadata();
-        var name = Objects.requireNonNull(PodVolumeClaims.name(setup.pod(), setup.volume()));
-        var claim = claims.claim(pod.getNamespace(), name);
-        if (claim == null) {
-            throw PodConfigException.notFound("persistentvolumeclaim", name);
-        }
-        if (OwnerReferences.isTerminating(claim)) {
-            throw PodConfigException.of(
-                    "can't start pod because PVC %s/%s is being deleted"
-                            .formatted(pod.getNamespace(), name));
-        }
-        if (setup.volume().getEphemeral() != null
-                && claim.getMetadata().getOwnerReferences().stream()
-                        .noneMatch(owner -> setup.uid().equals(owner.getUid()))) {
-            throw PodConfigException.of(
-                    "PVC %s/%s was not created for pod %s/%s (pod is not owner)"
-                            .formatted(
-                                    pod.getNamespace(), name, pod.getNamespace(), pod.getName()));
-        }
-        return claim;
     }
 
     @Override

@@ -1,17 +1,14 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.container.ContainerSpecFactory;
-import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.environment.EnvironmentResolver;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.image.ImagePullException;
-import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -23,44 +20,34 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Starts one container in a sandbox and records the events. */
 public final class ContainerStarter {
     private final ContainerRuntime runtime;
-    private final ImagePuller images;
-    private final ImageVolumeStore imageVolumes;
+    private final PodHost host;
     private final EnvironmentResolver environment;
     private final ServiceEnvSource services;
-    private final ContainerMountResolver mounts;
     private final ContainerSpecFactory specs;
-    private final DraManager devices;
     private final LifecycleHookRunner hooks;
     private final PodEventSink events;
     private final String hostIp;
 
     public ContainerStarter(
             ContainerRuntime runtime,
-            ImagePuller images,
-            ImageVolumeStore imageVolumes,
+            PodHost host,
             EnvironmentResolver environment,
             ServiceEnvSource services,
-            ContainerMountResolver mounts,
             ContainerSpecFactory specs,
-            DraManager devices,
             LifecycleHookRunner hooks,
             PodEventSink events,
             String hostIp) {
         this.runtime = runtime;
-        this.images = images;
-        this.imageVolumes = imageVolumes;
+        this.host = host;
         this.environment = environment;
         this.services = services;
-        this.mounts = mounts;
         this.specs = specs;
-        this.devices = devices;
         this.hooks = hooks;
         this.events = events;
         this.hostIp = hostIp;
@@ -83,14 +70,14 @@ public final class ContainerStarter {
                         pod,
                         container,
                         container.image(),
-                        events -> images.ensure(pod, container, events));
+                        events -> host.ensureImage(pod, container, events));
         for (var volume : ImageVolumeStore.of(pod, container)) {
             ensureImage(
                     pod,
                     container,
                     volume.getImage().getReference(),
                     events -> {
-                        imageVolumes.ensure(pod, volume, events);
+                        host.ensureImageVolume(pod, volume, events);
                         return image;
                     });
         }
@@ -155,12 +142,8 @@ public final class ContainerStarter {
                             step.round(),
                             image,
                             env,
-                            mounts.of(pod, container, step.attempt(), env));
-            var volumes = mounts.devices(pod, container);
-            var spec =
-                    specs.of(pod, container, instanceConfig)
-                            .withDevices(List.of(), List.of(), volumes);
-            return devices.addTo(spec, pod, container);
+                            host.mounts(pod, container, step.attempt(), env));
+            return host.addDevices(specs.of(pod, container, instanceConfig), pod, container);
         } catch (PodConfigException e) {
             throw failed(pod, container, "CreateContainerConfigError", e.getMessage());
         }

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.agent.handler.HookRunner;
 import dev.kaptan.agent.handler.ProbeOrHookResult;
-import dev.kaptan.agent.handler.ProbeOrHookRunner;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.spec.PodContainer;
 
@@ -18,10 +18,10 @@ public final class LifecycleHookRunner {
      */
     private static final Duration POST_START_TIMEOUT = Duration.ofMinutes(10);
 
-    private final ProbeOrHookRunner handlerRunner;
+    private final HookRunner handlerRunner;
     private final PodEventSink events;
 
-    public LifecycleHookRunner(ProbeOrHookRunner handlerRunner, PodEventSink events) {
+    public LifecycleHookRunner(HookRunner handlerRunner, PodEventSink events) {
         this.handlerRunner = handlerRunner;
         this.events = events;
     }

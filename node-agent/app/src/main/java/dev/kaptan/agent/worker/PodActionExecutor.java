@@ -1,16 +1,13 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.container.SandboxSpecFactory;
-import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
-import dev.kaptan.agent.volume.KubeletManagedFileWriter;
 import dev.kaptan.agent.volume.VolumeException;
-import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 
@@ -31,8 +28,7 @@ public final class PodActionExecutor {
 
     private final ContainerRuntime runtime;
     private final RuntimePodCache view;
-    private final VolumeManager volumes;
-    private final KubeletManagedFileWriter files;
+    private final PodHost host;
     private final ContainerStarter starter;
     private final ContainerKiller killer;
     private final PodResizer resizes;
@@ -46,12 +42,10 @@ public final class PodActionExecutor {
     public PodActionExecutor(
             ContainerRuntime runtime,
             RuntimePodCache view,
-            VolumeManager volumes,
-            KubeletManagedFileWriter files,
+            PodHost host,
             ContainerStarter starter,
             ContainerKiller killer,
             PodResizer resizes,
-            DraManager devices,
             PodEventSink events,
             Supplier<PodNetworkRules> network,
             String hostIp,
@@ -60,12 +54,11 @@ public final class PodActionExecutor {
         this.sandboxes = sandboxes;
         this.runtime = runtime;
         this.view = view;
-        this.volumes = volumes;
-        this.files = files;
+        this.host = host;
         this.starter = starter;
         this.killer = killer;
         this.resizes = resizes;
-        this.devices = new PodDeviceActions(devices, events);
+        this.devices = new PodDeviceActions(host, events);
         this.events = events;
         this.network = network;
         this.hostIp = hostIp;
@@ -133,7 +126,7 @@ public final class PodActionExecutor {
     /** Sets up the Pod's volumes and devices that are not ready yet. */
     private void prepare(Pod pod) {
         try {
-            runVolumeAction(pod, volumes::prepare);
+            runVolumeAction(pod, host::prepareVolumes);
         } catch (UncheckedIOException rejected) {
             events.warning(
                     pod,
@@ -151,7 +144,7 @@ public final class PodActionExecutor {
      */
     private void remove(String uid) {
         devices.release(uid);
-        volumes.remove(uid);
+        host.remove(uid);
     }
 
     /** Unprepares the devices of a Pod whose containers have terminated permanently. */
@@ -161,14 +154,14 @@ public final class PodActionExecutor {
 
     /** Updates the Pod's volumes whose content comes from the API server. */
     void refreshVolumes(Pod pod) {
-        runVolumeAction(pod, volumes::refresh);
+        runVolumeAction(pod, host::refreshVolumes);
     }
 
     /** Releases the volumes and devices of a Pod whose containers have terminated permanently. */
     void release(Pod pod) {
         devices.release(pod);
         try {
-            volumes.release(PodAccessors.uid(pod));
+            host.releaseVolumes(PodAccessors.uid(pod));
         } catch (UncheckedIOException rejected) {
             events.warning(pod, null, "FailedUnMount", String.valueOf(rejected.getMessage()));
             throw rejected;
@@ -177,7 +170,7 @@ public final class PodActionExecutor {
 
     /** Returns whether the Pod has volumes that {@link #refreshVolumes} updates. */
     boolean volumesNeedRefresh(Pod pod) {
-        return volumes.needsRefresh(pod);
+        return host.volumesNeedRefresh(pod);
     }
 
     /**
@@ -186,7 +179,7 @@ public final class PodActionExecutor {
      */
     List<String> volumeSources(Pod pod, PodWorkerState workerState) {
         try {
-            return volumes.sourceVersions(pod);
+            return host.volumeSourceVersions(pod);
         } catch (KubernetesClientException away) {
             return workerState.volumeSources();
         }
@@ -232,7 +225,7 @@ public final class PodActionExecutor {
         recordRestart(observed, name, workerState);
         try {
             requirePolicies(pod, name, sandbox.ip());
-            for (var omission : files.write(pod, SandboxSpecFactory.hostname(pod), sandbox.ip())) {
+            for (var omission : host.writeManagedFiles(pod, sandbox.ip())) {
                 events.warning(pod, null, "DNSConfigForming", omission);
             }
             starter.start(pod, container, start, sandbox, target(pod, name, observed));

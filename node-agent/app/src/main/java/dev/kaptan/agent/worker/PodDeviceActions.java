@@ -1,6 +1,5 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.device.DraManager;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.client.meta.FailureMessage;
 
@@ -11,7 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Prepares and unprepares the devices of Pods, and records failures as events. */
-record PodDeviceActions(DraManager devices, PodEventSink events) {
+record PodDeviceActions(PodHost host, PodEventSink events) {
 
     /**
      * Prepares the Pod's DRA devices.
@@ -20,7 +19,7 @@ record PodDeviceActions(DraManager devices, PodEventSink events) {
      */
     void prepare(Pod pod) {
         try {
-            devices.prepare(pod);
+            host.prepareDevices(pod);
         } catch (IOException | KubernetesClientException rejected) {
             var why = "prepare dynamic resources: " + FailureMessage.of(rejected);
             events.warning(
@@ -48,7 +47,7 @@ record PodDeviceActions(DraManager devices, PodEventSink events) {
 
     void release(String uid) {
         try {
-            devices.release(uid);
+            host.releaseDevices(uid);
         } catch (IOException rejected) {
             throw new UncheckedIOException(
                     "unprepare dynamic resources: " + rejected.getMessage(), rejected);

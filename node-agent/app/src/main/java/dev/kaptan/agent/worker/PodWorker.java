@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -67,6 +68,11 @@ final class PodWorker implements Runnable {
     private final Instant firstSeen;
     private boolean hasRun;
     private boolean wake = true;
+
+    /** The time of the next sync while the worker waits for it; null while it works. */
+    private @Nullable Instant waitingUntil;
+
+    private final AtomicBoolean configChanged = new AtomicBoolean();
     private Duration retry = FIRST_RETRY;
     private volatile boolean finished;
 
@@ -85,6 +91,24 @@ final class PodWorker implements Runnable {
         try {
             wake = true;
             woken.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Requests a sync that retries containers whose ConfigMaps or Secrets were missing. */
+    void retryConfigErrors() {
+        configChanged.set(true);
+        wake();
+    }
+
+    /** Returns whether the worker is waiting for a change or for a future time. */
+    boolean isIdle() {
+        lock.lock();
+        try {
+            return !wake
+                    && waitingUntil != null
+                    && context.clock().instant().isBefore(waitingUntil);
         } finally {
             lock.unlock();
         }
@@ -118,6 +142,7 @@ final class PodWorker implements Runnable {
     private boolean awaitWake(Instant until) throws InterruptedException {
         lock.lock();
         try {
+            waitingUntil = until;
             while (!wake && context.clock().instant().isBefore(until)) {
                 if (until.equals(Instant.MAX)) {
                     woken.await();
@@ -126,6 +151,7 @@ final class PodWorker implements Runnable {
                     woken.await(Math.max(1, wait.toMillis()), TimeUnit.MILLISECONDS);
                 }
             }
+            waitingUntil = null;
             boolean wasWoken = wake;
             wake = false;
             return wasWoken;
@@ -310,6 +336,10 @@ final class PodWorker implements Runnable {
     }
 
     private PodSnapshot takeSnapshot(Pod pod) {
+        if (configChanged.getAndSet(false)) {
+            workerState.forgetConfigErrors();
+        }
+        workerState.resetBackoffOfChangedImages(pod);
         var observed = context.runtime().of(uid);
         workerState.setMessages(context.messages().of(observed, workerState.messages()));
         probe(pod, observed);

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.probe.ProbeManager;
+import dev.kaptan.agent.probe.Prober;
 import dev.kaptan.client.trace.PodTracer;
 
 import java.time.Duration;
@@ -17,7 +17,7 @@ public record PodWorkerContext(
         PodSource pods,
         RuntimePodCache runtime,
         PodActionExecutor steps,
-        ProbeManager prober,
+        Prober prober,
         TerminationMessageReader messages,
         PodEventSink events,
         PodApiWriter api,

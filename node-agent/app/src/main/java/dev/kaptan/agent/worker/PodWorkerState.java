@@ -4,6 +4,7 @@ import dev.kaptan.agent.plan.ContainerStartFailure;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ResizeState;
 import dev.kaptan.agent.plan.RestartBackoff;
+import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,6 +23,7 @@ final class PodWorkerState {
     private final Map<String, RestartBackoff> backOffs = new HashMap<>();
     private final Map<String, ContainerStartFailure> failures = new HashMap<>();
 
+    private final Map<String, String> images = new HashMap<>();
     private Map<String, String> messages = Map.of();
     private Instant volumesRefreshed = Instant.MIN;
     private List<String> volumeSources = List.of();
@@ -130,6 +132,21 @@ final class PodWorkerState {
         var exit = ObservedPod.exit(ended);
         var failedAt = exit == null ? now : exit.finishedAt();
         backOffs.compute(ended.name(), (name, old) -> RestartBackoff.next(old, failedAt, now));
+    }
+
+    /** Lets a container with a new image start at once; upstream keys its backoffs by image. */
+    void resetBackoffOfChangedImages(Pod pod) {
+        for (var container : PodContainer.all(pod)) {
+            var before = images.put(container.name(), container.image());
+            if (before != null && !before.equals(container.image())) {
+                backOffs.remove(container.name());
+                failures.remove(container.name());
+            }
+        }
+    }
+
+    void forgetConfigErrors() {
+        failures.values().removeIf(each -> each.reason().equals("CreateContainerConfigError"));
     }
 
     void recordStart(String container) {

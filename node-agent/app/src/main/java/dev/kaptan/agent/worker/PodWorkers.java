@@ -50,6 +50,29 @@ public final class PodWorkers implements AutoCloseable {
         return true;
     }
 
+    /** Retries a Pod's containers that wait for a ConfigMap or Secret, ignoring their backoff. */
+    public void retryConfigErrors(String uid) {
+        lock.lock();
+        try {
+            var worker = workers.get(uid);
+            if (worker != null) {
+                worker.retryConfigErrors();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether every worker is waiting for a change or for a future time. */
+    public boolean isIdle() {
+        lock.lock();
+        try {
+            return workers.values().stream().allMatch(PodWorker::isIdle);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean isFinished(String uid) {
         lock.lock();
         try {

@@ -57,6 +57,11 @@ public final class RuntimePodCache {
         this.changed = changed;
     }
 
+    /** Calls the listener for a Pod whose runtime state is unchanged but that needs a sync. */
+    public void requestSync(String uid) {
+        changed.accept(uid);
+    }
+
     /**
      * Lists all sandboxes and containers again. Concurrent callers share one relist, which always
      * starts after their calls, so the result includes their earlier changes.

@@ -2,16 +2,13 @@ package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.spec.ContainerLabels;
-import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogOptions;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,16 +17,15 @@ import java.util.Map;
  * log.
  */
 public final class TerminationMessageReader {
-    private static final int MAX_BYTES = 4096;
     private static final int MAX_LOG_BYTES = 2048;
     private static final long MAX_LOG_LINES = 80;
 
     private final ContainerRuntime runtime;
-    private final PodDirectories directories;
+    private final PodHost host;
 
-    public TerminationMessageReader(ContainerRuntime runtime, PodDirectories directories) {
+    public TerminationMessageReader(ContainerRuntime runtime, PodHost host) {
         this.runtime = runtime;
-        this.directories = directories;
+        this.host = host;
     }
 
     /**
@@ -49,7 +45,7 @@ public final class TerminationMessageReader {
     }
 
     private String read(Container container) {
-        var written = fromFile(container);
+        var written = host.terminationMessage(container);
         var exit = ObservedPod.exit(container);
         boolean fallsBack =
                 "FallbackToLogsOnError"
@@ -57,17 +53,6 @@ public final class TerminationMessageReader {
         return written.isEmpty() && fallsBack && exit != null && exit.exitCode() != 0
                 ? fromLog(container)
                 : written;
-    }
-
-    private String fromFile(Container container) {
-        var file =
-                directories.terminationLog(
-                        container.pod().uid(), container.name(), container.attempt());
-        try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-        } catch (IOException absent) {
-            return "";
-        }
     }
 
     private String fromLog(Container container) {

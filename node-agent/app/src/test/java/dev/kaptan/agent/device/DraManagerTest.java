@@ -352,19 +352,11 @@ class DraManagerTest {
     }
 
     @Test
-    void aSimulatedNodeNeedsNoDriver() throws Exception {
+    void aSimulatedNodeValidatesClaimsWithoutADriver() throws Exception {
         allocate("c", "absent.example", "u1");
-        var pod = using("c", pod("u1"));
-        var simulated =
-                new DraManager(
-                        directory.resolve("notes"),
-                        DraPluginLookup.SIMULATED,
-                        api,
-                        new CdiDeviceInjector(new CdiSpecReader(List.of()), Set::of),
-                        "boot-1");
-        simulated.prepare(pod);
-        assertThat(env(simulated, pod)).isEqualTo(container().env());
-        simulated.release("u1");
+        ResourceClaimValidator.requireUsable(using("c", pod("u1")), api);
+        assertThatThrownBy(() -> ResourceClaimValidator.requireUsable(using("c", pod("u2")), api))
+                .hasMessageContaining("is not allowed to use ResourceClaim c");
     }
 
     @Test

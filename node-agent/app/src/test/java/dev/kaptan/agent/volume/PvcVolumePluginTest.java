@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.reference.PersistentVolumeReader;
 import dev.kaptan.agent.reference.PodAddresses;
-import dev.kaptan.agent.simulated.SimulatedPersistentVolumeReader;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -182,8 +181,8 @@ class PvcVolumePluginTest {
     }
 
     @Test
-    void aSimulatedNodeUsesADirectoryForAnyVolumeType() throws Exception {
-        plugin = plugin(new SimulatedPersistentVolumeReader(claims, data.resolve("simulated")));
+    void aSimulatedNodeAcceptsAnyBoundVolume() {
+        var checker = new VolumeReferenceChecker(null, claims);
         claims.bound("local", data.resolve("gone").toString());
         claims.bound("csi", data.resolve("gone").toString());
         var driven = claims.volumes.get("pv-csi").getSpec();
@@ -197,9 +196,10 @@ class PvcVolumePluginTest {
         claims.volumes.get("pv-block").getSpec().setVolumeMode("Block");
         for (var name : List.of("local", "csi", "nfs", "block")) {
             var volume = volume().withName(name).withNewPersistentVolumeClaim(name, false).build();
-            assertThat(prepared(with(volume)))
-                    .isEqualTo(data.resolve("simulated").resolve("pv-" + name))
-                    .isDirectory();
+            checker.check(with(volume));
         }
+        var missing = volume().withNewPersistentVolumeClaim("missing", false).build();
+        assertThatThrownBy(() -> checker.check(with(missing)))
+                .hasMessageEndingWith("persistentvolumeclaim \"missing\" not found");
     }
 }

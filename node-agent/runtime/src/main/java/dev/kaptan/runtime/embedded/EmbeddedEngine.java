@@ -118,7 +118,7 @@ public final class EmbeddedEngine {
      *     message
      */
     public void start(Consumer<String> progress) throws InterruptedException {
-        try (var _ = DirectoryLock.acquire(files.directory())) {
+        try (var lock = DirectoryLock.acquire(files.directory())) {
             var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());

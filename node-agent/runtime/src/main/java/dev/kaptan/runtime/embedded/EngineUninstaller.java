@@ -1,6 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.cri.network.BridgeDevice;
+import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
 

@@ -134,7 +134,7 @@ public final class EngineUpdater {
      */
     public List<String> update(Consumer<String> progress) throws IOException, InterruptedException {
         var work = directory.resolve(EngineDirectoryLayout.UPDATE);
-        try (var _ = DirectoryLock.acquire(work)) {
+        try (var lock = DirectoryLock.acquire(work)) {
             var apt = new AptPackageFetcher(work, progress, aptSettings);
             var refresh = apt.refreshLists();
             for (var each : fetched()) {
@@ -158,7 +158,7 @@ public final class EngineUpdater {
 
     private void updateTools(AptPackageFetcher apt) throws IOException, InterruptedException {
         if (!tools.packages().newer().isEmpty()) {
-            try (var _ = DirectoryLock.acquire(NetworkToolsFetcher.directory(directory))) {
+            try (var lock = DirectoryLock.acquire(NetworkToolsFetcher.directory(directory))) {
                 tools.install(apt);
             }
         }
@@ -173,7 +173,7 @@ public final class EngineUpdater {
             boolean withIptables = Files.exists(engine.path().resolve("bin/iptables"));
             apt.unpackEngine(withIptables, engine.stage(), engine.path());
             requireRunnable(programs(engine.staging()));
-            try (var _ = DirectoryLock.acquire(directory)) {
+            try (var lock = DirectoryLock.acquire(directory)) {
                 engine.swap();
             }
             restart(progress);
@@ -220,7 +220,7 @@ public final class EngineUpdater {
         while (!process.isListening() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL);
         }
-        try (var _ = DirectoryLock.acquire(directory)) {
+        try (var lock = DirectoryLock.acquire(directory)) {
             if (!process.isListening()) {
                 startOrRollBack(process, environment);
             }

@@ -95,7 +95,7 @@ public final class NetworkToolsFetcher {
      * @param progress receives a message for each slow step
      */
     public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
-        try (var _ = DirectoryLock.acquire(directory)) {
+        try (var lock = DirectoryLock.acquire(directory)) {
             install(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
             Files.deleteIfExists(directory.resolve(FAILURE));
         } catch (ContainerRuntimeException failure) {

@@ -10,6 +10,8 @@ import dev.kaptan.runtime.ContainerState.Exited;
 import dev.kaptan.runtime.ContainerState.Running;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A simulated container and its behavior; immutable. */
 record InMemoryContainer(
@@ -18,7 +20,8 @@ record InMemoryContainer(
         ContainerSpec spec,
         SimulatedBehavior behaviour,
         Instant createdAt,
-        ContainerState state) {
+        ContainerState state,
+        List<InMemoryLogWriter.Line> log) {
 
     Container view() {
         return new Container(
@@ -44,7 +47,7 @@ record InMemoryContainer(
         }
         String failure = behaviour.startFailure();
         return failure == null
-                ? with(new Running(now))
+                ? with(new Running(now)).printed(now, behaviour.log())
                 : with(new Exited(now, now, behaviour.exitCode(), ExitCause.START_FAILED, failure));
     }
 
@@ -71,12 +74,24 @@ record InMemoryContainer(
         return this;
     }
 
+    InMemoryContainer printed(Instant now, List<String> lines) {
+        if (!isRunning()) {
+            return this;
+        }
+        var longer =
+                Stream.concat(
+                        log.stream(),
+                        lines.stream().map(line -> new InMemoryLogWriter.Line(now, line)));
+        return new InMemoryContainer(
+                id, sandboxId, spec, behaviour, createdAt, state, longer.toList());
+    }
+
     InMemoryContainer resized(ContainerResources resources) {
         return new InMemoryContainer(
-                id, sandboxId, spec.with(resources), behaviour, createdAt, state);
+                id, sandboxId, spec.with(resources), behaviour, createdAt, state, log);
     }
 
     private InMemoryContainer with(ContainerState next) {
-        return new InMemoryContainer(id, sandboxId, spec, behaviour, createdAt, next);
+        return new InMemoryContainer(id, sandboxId, spec, behaviour, createdAt, next, log);
     }
 }

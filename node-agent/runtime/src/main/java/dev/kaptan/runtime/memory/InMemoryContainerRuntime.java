@@ -109,6 +109,13 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 containerId);
     }
 
+    /** Appends lines to the log of a running container. */
+    public void print(String containerId, List<String> lines) {
+        notifyIf(
+                containers.change(containerId, c -> c.printed(clock.instant(), lines)),
+                containerId);
+    }
+
     /** Reports containers that have reached the end of their lifetime. */
     public void settle() {
         containers.settle().forEach(changes::publish);
@@ -324,19 +331,20 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
     public void readLogs(String containerId, LogOptions options, LogSink sink)
             throws InterruptedException {
         checkAvailable();
+        var container = containers.get(containerId);
+        var writer = new InMemoryLogWriter(options, sink, container.log().size());
         try {
-            InMemoryLogWriter.write(containers.get(containerId), options, sink);
-        } catch (IOException e) {
+            while (container != null
+                    && writer.write(container.log())
+                    && options.follow()
+                    && container.isRunning()) {
+                var seen = container;
+                changes.await(() -> !seen.equals(containers.find(containerId)));
+                container = containers.find(containerId);
+            }
+        } catch (IOException disconnected) {
             return;
         }
-        if (options.follow()) {
-            changes.await(() -> !isRunning(containerId));
-        }
-    }
-
-    private boolean isRunning(String containerId) {
-        InMemoryContainer container = containers.find(containerId);
-        return container != null && container.isRunning();
     }
 
     /** Reports a constant usage of 10 millicores and 1 MiB of memory. */

@@ -34,7 +34,8 @@ final class InMemoryContainerStore {
                         spec,
                         script.behavior(spec),
                         clock.instant(),
-                        new ContainerState.Created()));
+                        new ContainerState.Created(),
+                        List.of()));
     }
 
     List<Container> list() {

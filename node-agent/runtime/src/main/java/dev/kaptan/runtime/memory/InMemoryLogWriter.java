@@ -1,10 +1,9 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.runtime.ContainerState;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.kaptan.runtime.LogOptions;
 import dev.kaptan.runtime.LogSink;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,48 +11,49 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
-/** Writes the scripted log lines of a container, all timestamped with its start time. */
+/** Writes the log of a simulated container to one reader. */
 final class InMemoryLogWriter {
 
-    private InMemoryLogWriter() {}
+    /** A log line and the time at which the container printed it. */
+    record Line(Instant time, String text) {}
 
-    static void write(InMemoryContainer container, LogOptions options, LogSink sink)
-            throws IOException {
-        Instant at = startedAt(container.state());
-        if (at == null || options.since() != null && at.isBefore(options.since())) {
-            return;
-        }
-        byte[] text = text(container.behaviour().log(), options, at);
-        byte[] allowed =
-                options.limitBytes() == null || options.limitBytes() >= text.length
-                        ? text
-                        : Arrays.copyOf(text, options.limitBytes().intValue());
-        if (allowed.length > 0) {
-            sink.write(allowed, LogSink.LogStream.STDOUT);
-        }
+    private final LogOptions options;
+    private final LogSink sink;
+    private long remainingBytes;
+    private int position;
+
+    /**
+     * @param existingLines the length of the log, from which {@code tailLines} counts back
+     */
+    InMemoryLogWriter(LogOptions options, LogSink sink, int existingLines) {
+        this.options = options;
+        this.sink = sink;
+        remainingBytes = requireNonNullElse(options.limitBytes(), Long.MAX_VALUE);
+        position =
+                (int)
+                        Math.max(
+                                0,
+                                existingLines
+                                        - requireNonNullElse(options.tailLines(), Long.MAX_VALUE));
     }
 
-    private static @Nullable Instant startedAt(ContainerState state) {
-        return switch (state) {
-            case ContainerState.Created() -> null;
-            case ContainerState.Running(Instant startedAt) -> startedAt;
-            case ContainerState.Exited exited ->
-                    exited.cause() == ContainerState.ExitCause.START_FAILED
-                            ? null
-                            : exited.startedAt();
-        };
-    }
-
-    private static byte[] text(List<String> lines, LogOptions options, Instant at) {
-        long skipped =
-                options.tailLines() == null ? 0 : Math.max(0, lines.size() - options.tailLines());
+    /** Writes the lines that are new since the last call; returns false at the byte limit. */
+    boolean write(List<Line> log) throws IOException {
         var text = new StringBuilder();
-        lines.stream()
-                .skip(skipped)
-                .forEach(line ->
-                        text.append(options.timestamps() ? at + " " : "")
-                                .append(line)
-                                .append('\n'));
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+        for (var line : log.subList(position, log.size())) {
+            if (options.since() == null || !line.time().isBefore(options.since())) {
+                text.append(options.timestamps() ? line.time() + " " : "")
+                        .append(line.text())
+                        .append('\n');
+            }
+        }
+        position = log.size();
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        int length = (int) Math.min(bytes.length, remainingBytes);
+        if (length > 0) {
+            sink.write(Arrays.copyOf(bytes, length), LogSink.LogStream.STDOUT);
+        }
+        remainingBytes -= length;
+        return remainingBytes > 0;
     }
 }

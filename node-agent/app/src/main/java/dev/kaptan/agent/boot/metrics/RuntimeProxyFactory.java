@@ -30,7 +30,7 @@ final class RuntimeProxyFactory {
                 Proxy.newProxyInstance(
                         ContainerRuntime.class.getClassLoader(),
                         new Class<?>[] {ContainerRuntime.class},
-                        (_, method, arguments) ->
+                        (proxy, method, arguments) ->
                                 interceptor.intercept(
                                         method.getName(), () -> call(runtime, method, arguments)));
     }

@@ -2,9 +2,11 @@ package dev.kaptan.agent.boot.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.agent.portforward.SpdyPortForwarder;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.web.socket.WebSocketHandler;
@@ -38,7 +40,7 @@ final class PortForwardInterceptor implements HandshakeInterceptor {
             attributes.put(PortForwardRequest.ATTRIBUTE, read(request));
             return true;
         } catch (PodOrContainerLookupException e) {
-            response.setStatusCode(e.status());
+            response.setStatusCode(HttpStatusCode.valueOf(e.status()));
             response.getBody().write(String.valueOf(e.getMessage()).getBytes(UTF_8));
             return false;
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.boot.server;
 
+import dev.kaptan.agent.lookup.PodOrContainerLookupException;
+
 import org.springframework.web.util.UriComponents;
 
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.boot.server;
 
+import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.agent.portforward.SpdyPortForwarder;
 import dev.kaptan.agent.remotecommand.SpdyExecHandler;
 import dev.kaptan.agent.remotecommand.SpdyExecProtocol;

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.boot.server;
 
+import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.agent.remotecommand.ExecChannels;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;

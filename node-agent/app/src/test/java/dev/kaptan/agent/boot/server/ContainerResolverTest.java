@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.container.SeccompProfileLoader;
+import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.staticpod.StaticPodSource;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.http.HttpStatus;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -91,9 +91,9 @@ class ContainerResolverTest {
 
     @Test
     void isUnavailableWhileThePodsAreUnknown() {
-        assertThat(rejection(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+        assertThat(rejection(Duration.ZERO).status()).isEqualTo(503);
         view.relist();
-        assertThat(rejection(Duration.ZERO).status()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+        assertThat(rejection(Duration.ZERO).status()).isEqualTo(503);
     }
 
     /** Otherwise a user could exec into any Pod on the node. */

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.cri.network;
 
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;

@@ -3,6 +3,7 @@ package dev.kaptan.runtime.cri.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.embedded.NeedsRoot;
 
 import org.junit.jupiter.api.AfterEach;

@@ -14,15 +14,15 @@ import java.util.Queue;
  * @param path the suffix of that request's path
  * @param code the response status, 400 to 599
  */
-record InjectedError(String method, String path, int code) {
-    InjectedError {
+public record InjectedError(String method, String path, int code) {
+    public InjectedError {
         if (code < 400 || code > 599) {
             throw new IllegalArgumentException("code must be 400 to 599, not " + code);
         }
     }
 
     /** Removes and returns the first injected error that matches the request, or null. */
-    static @Nullable InjectedError take(Queue<InjectedError> errors, LoopbackExchange call) {
+    static @Nullable InjectedError take(Queue<InjectedError> errors, ApiCall call) {
         for (var injectedError : errors) {
             if (injectedError.isFor(call) && errors.remove(injectedError)) {
                 return injectedError;
@@ -31,20 +31,21 @@ record InjectedError(String method, String path, int code) {
         return null;
     }
 
-    private boolean isFor(LoopbackExchange call) {
+    private boolean isFor(ApiCall call) {
         return method.equals(call.method()) && call.path().endsWith(path);
     }
 
-    ApiException failure() {
+    /** Returns the error that a client receives for an injected status code. */
+    public static ApiException failure(int code) {
         return ApiException.of(
-                new Status(Status.FAILURE, "error injected by the test", reason(), null, code));
+                new Status(Status.FAILURE, "error injected by the test", reason(code), null, code));
     }
 
     /**
      * Returns upstream's <a href="https://pkg.go.dev/k8s.io/apimachinery/pkg/apis/meta/v1">Status
      * reason</a> for the code.
      */
-    private String reason() {
+    private static String reason(int code) {
         return switch (code) {
             case 400 -> "BadRequest";
             case 401 -> "Unauthorized";

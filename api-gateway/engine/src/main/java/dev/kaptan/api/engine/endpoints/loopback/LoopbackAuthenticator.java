@@ -1,7 +1,5 @@
 package dev.kaptan.api.engine.endpoints.loopback;
 
-import com.sun.net.httpserver.Headers;
-
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.engine.authentication.User;
@@ -9,21 +7,13 @@ import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Authenticates requests like {@code kubectl proxy}: a caller without a token is the administrator.
- * Cluster-issued tokens and impersonation select another user.
- */
+/** Replaces a connection's user by that of a cluster-issued token or of impersonation headers. */
 final class LoopbackAuthenticator {
     private static final String BEARER = "Bearer ";
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
-
-    static final User ADMINISTRATOR =
-            User.of("kubernetes-admin", User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
 
     private final TokenAuthenticator tokens;
     private final PermissionChecker permissions;
@@ -38,21 +28,21 @@ final class LoopbackAuthenticator {
      *
      * @throws ApiException if the token is unknown or the impersonation is not authorized
      */
-    User of(Headers headers) {
-        var caller = authenticated(headers.getFirst("Authorization"));
-        var name = headers.getFirst("Impersonate-User");
-        if (name == null || name.isEmpty()) {
+    User of(ApiCall call, User peer) {
+        var caller = authenticated(call.header("Authorization", ""), peer);
+        var name = call.header("Impersonate-User", "");
+        if (name.isEmpty()) {
             return caller;
         }
-        var requested = headers.getOrDefault("Impersonate-Group", List.of());
+        var requested = call.headers().apply("Impersonate-Group");
         permissions.require(caller, impersonation(name));
         requested.forEach(group -> permissions.require(caller, impersonation("groups", "", group)));
         return User.of(name, groups(name, requested));
     }
 
-    private User authenticated(@Nullable String authorization) {
-        if (authorization == null || !authorization.startsWith(BEARER)) {
-            return ADMINISTRATOR;
+    private User authenticated(String authorization, User peer) {
+        if (!authorization.startsWith(BEARER)) {
+            return peer;
         }
         var token = authorization.substring(BEARER.length()).strip();
         try {

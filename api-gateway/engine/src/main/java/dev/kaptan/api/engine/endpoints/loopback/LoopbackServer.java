@@ -3,27 +3,11 @@ package dev.kaptan.api.engine.endpoints.loopback;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.ApiServerConfig;
-import dev.kaptan.api.engine.ApiServerConfig.PortRange;
-import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
-import dev.kaptan.api.engine.authorization.PermissionChecker;
-import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
-import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
-import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.webhook.WebhookClient;
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
-import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.api.engine.storage.ValueTransformer;
-import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
@@ -32,23 +16,15 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A self-contained API server with an in-memory store, for tests. */
+/** An {@link InMemoryApiServer} on a loopback port, for the tests of API clients. */
 public final class LoopbackServer implements AutoCloseable {
-    /** The User-Agent prefix of the cluster's own components. */
-    private static final String COMPONENT_USER_AGENT_PREFIX = "kaptan-components/";
 
     /**
      * The TCP backlog. It is large, because all informers connect at once, and a dropped connection
@@ -65,25 +41,38 @@ public final class LoopbackServer implements AutoCloseable {
     private static final String ACCOUNT =
             "{\"metadata\":{\"name\":\"default\"},\"automountServiceAccountToken\":false}";
 
-    private static final long READY_TIMEOUT_NANOS = 60_000_000_000L;
-
     private final InMemoryKeyValueStore store;
     private final WebhookClient webhooks = new WebhookClient();
-    private final ApiServer engine;
-    private final PermissionChecker permissions;
-    private final LoopbackAuthenticator loopbackAuthenticator;
-    private final boolean rbac;
-    private final HttpServer http;
+    private final InMemoryApiServer server;
+    private final HttpServer http = bind();
     private final AtomicLong requests = new AtomicLong();
     private final Queue<InjectedError> injectedErrors = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = BlockingIoThreads.perTask("api");
-    private final ProxiedRequestHandler proxiedHandler;
 
     /**
-     * Binds a free loopback port. Clients can connect immediately and get responses once a server
-     * has started on it.
+     * Starts a server with RBAC on a free port and waits until it is ready. Its {@code default}
+     * namespace accepts Pods without any controller running.
      */
-    public static HttpServer bind() {
+    public LoopbackServer(Clock clock) {
+        store = new InMemoryKeyValueStore(clock);
+        var settings = InMemoryServerSettings.of(clock, http.getAddress().getPort(), true);
+        server = new InMemoryApiServer(settings, store, webhooks);
+        serve(
+                new ApiCall(
+                        "POST",
+                        ACCOUNTS,
+                        QueryParameters.NONE,
+                        name ->
+                                name.equals("Content-Type")
+                                        ? List.of("application/json")
+                                        : List.of(),
+                        () -> ACCOUNT.getBytes(StandardCharsets.UTF_8)));
+        http.setExecutor(threads);
+        http.createContext("/", this::handle);
+        http.start();
+    }
+
+    private static HttpServer bind() {
         try {
             return HttpServer.create(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
@@ -92,107 +81,13 @@ public final class LoopbackServer implements AutoCloseable {
         }
     }
 
-    /** Returns the URL of a bound port, such as {@code http://127.0.0.1:40123}. */
-    public static String url(HttpServer http) {
+    /** Returns the server's URL, such as {@code http://127.0.0.1:40123}. */
+    public String url() {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
     /**
-     * Starts a server with RBAC on a free port and waits until it is ready. Its {@code default}
-     * namespace accepts Pods without any controller running.
-     */
-    public LoopbackServer(Clock clock) {
-        this(bind(), clock, true, ProxiedRequestHandler.NONE);
-        var query = new QueryParameters(Map.of());
-        engine.serve(
-                new ApiRequest(
-                        "POST",
-                        RequestInfoFactory.parse("POST", ACCOUNTS, query),
-                        query,
-                        "application/json",
-                        "application/json",
-                        "",
-                        LoopbackAuthenticator.ADMINISTRATOR,
-                        () -> ACCOUNT.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /**
-     * Starts a server and waits until it is ready.
-     *
-     * @param http the bound port
-     * @param rbac whether to enforce RBAC; otherwise every user is an administrator
-     */
-    public LoopbackServer(
-            HttpServer http, Clock clock, boolean rbac, ProxiedRequestHandler proxiedHandler) {
-        this.http = http;
-        this.rbac = rbac;
-        this.proxiedHandler = proxiedHandler;
-        store = new InMemoryKeyValueStore(clock);
-        // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
-        // the first cluster's startup time in a JVM.
-        var keys = CompletableFuture.supplyAsync(LoopbackServer::keys);
-        BuiltInKinds.kinds();
-        engine = ApiServer.start(config(clock, keys.join()));
-        permissions = new PermissionChecker(engine.authorizer());
-        loopbackAuthenticator = new LoopbackAuthenticator(engine.tokens(), permissions);
-        awaitReadiness();
-        http.setExecutor(threads);
-        http.createContext("/", this::handle);
-        http.start();
-    }
-
-    private ApiServerConfig config(Clock clock, KeyPair keys) {
-        return new ApiServerConfig(
-                store,
-                ValueTransformer.PLAIN,
-                clock,
-                new SecureRandom(),
-                "10.96.0.0/16",
-                PortRange.NODE_PORTS,
-                "127.0.0.1",
-                http.getAddress().getPort(),
-                false,
-                new ServiceAccountKeys(
-                        keys.getPrivate(),
-                        keys.getPublic(),
-                        "https://kubernetes.default.svc.cluster.local"),
-                List.of(),
-                AuthorizerChainFactory.NODE_RBAC,
-                AdmissionConfig.BUILT_IN,
-                webhooks,
-                KubeletStatsReader.NONE,
-                ComponentHealthReader.NONE,
-                AggregationConfig.NONE);
-    }
-
-    private static KeyPair keys() {
-        try {
-            var generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(256);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("the JDK does not support EC keys", impossible);
-        }
-    }
-
-    private void awaitReadiness() {
-        long end = System.nanoTime() + READY_TIMEOUT_NANOS;
-        while (!engine.readiness().stream().allMatch(HealthCheck::passed)) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("not ready in time: " + engine.readiness());
-            }
-            Thread.onSpinWait();
-        }
-    }
-
-    /** Returns the server's URL, such as {@code http://127.0.0.1:40123}. */
-    public String url() {
-        return url(http);
-    }
-
-    /**
-     * Fails the next matching request with the given status code. Requests from kaptan-junit's own
-     * cluster components are not affected.
+     * Fails the next matching request with the given status code.
      *
      * @param path the suffix of the request's path; empty for any
      */
@@ -220,62 +115,39 @@ public final class LoopbackServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
         try (exchange) {
-            var call = new LoopbackExchange(exchange);
+            var adapter = new LoopbackExchange(exchange);
             try {
-                handle(call);
+                handle(adapter);
             } catch (ApiException rejection) {
-                call.respond(rejection);
+                adapter.respond(rejection);
             } catch (RuntimeException bug) {
-                call.respond(ApiException.internalError(bug));
+                adapter.respond(ApiException.internalError(bug));
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void handle(LoopbackExchange call) throws IOException, InterruptedException {
-        if (call.isWebSocketUpgrade()) {
+    private void handle(LoopbackExchange exchange) throws IOException, InterruptedException {
+        var call = exchange.call();
+        if (call.header("Upgrade", "").equalsIgnoreCase("websocket")) {
             // The JDK's server cannot upgrade connections. The 503 makes the fabric8 client fall
             // back to watching over plain HTTP.
             throw ApiException.serviceUnavailable("this port does not support WebSocket");
         }
-        var injectedError =
-                injectedErrors.isEmpty() || isFromComponent(call)
-                        ? null
-                        : InjectedError.take(injectedErrors, call);
+        var injectedError = InjectedError.take(injectedErrors, call);
         if (injectedError != null) {
-            throw injectedError.failure();
+            throw InjectedError.failure(injectedError.code());
         }
         switch (serve(call)) {
-            case ApiResponse.Document document -> call.respond(document);
-            case ApiResponse.Watch watch -> call.respond(watch);
-            case ApiResponse other -> call.respond(proxiedHandler.handle(other, call.method()));
+            case ApiResponse.Document document -> exchange.respond(document);
+            case ApiResponse.Watch watch -> exchange.respond(watch);
+            default -> throw ApiException.notImplemented("there is no server behind this one");
         }
     }
 
-    private static boolean isFromComponent(LoopbackExchange call) {
-        return call.header("User-Agent", "").startsWith(COMPONENT_USER_AGENT_PREFIX);
-    }
-
-    private ApiResponse serve(LoopbackExchange call) {
-        var user = effectiveUser(loopbackAuthenticator.of(call.exchange().getRequestHeaders()));
-        var query = call.query();
-        var info = RequestInfoFactory.parse(call.method(), call.path(), query);
-        permissions.require(user, info);
-        return engine.serve(
-                new ApiRequest(
-                        call.method(),
-                        info,
-                        query,
-                        call.header("Accept", "*/*"),
-                        call.header("Content-Type", ""),
-                        call.header("User-Agent", ""),
-                        user,
-                        call.body()));
-    }
-
-    private User effectiveUser(User user) {
-        return rbac ? user : User.of(user.name(), User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
+    private ApiResponse serve(ApiCall call) {
+        return server.serve(server.authenticate(call, InMemoryApiServer.ADMINISTRATOR));
     }
 
     /** Ends all requests, including watches, and discards all data. */
@@ -283,7 +155,7 @@ public final class LoopbackServer implements AutoCloseable {
     public void close() {
         http.stop(0);
         threads.shutdownNow();
-        engine.close();
+        server.close();
         webhooks.close();
         store.close();
     }

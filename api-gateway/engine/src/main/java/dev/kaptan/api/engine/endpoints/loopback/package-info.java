@@ -1,6 +1,6 @@
 /**
- * An API server on a plain HTTP loopback port, used only by kaptan-junit clusters and by tests of
- * API clients.
+ * An API server with an in-memory store, for kaptan-junit and for the tests of Kaptan's own
+ * components. It trusts its clients and must not be used in production.
  */
 @NullMarked
 package dev.kaptan.api.engine.endpoints.loopback;

@@ -1,0 +1,158 @@
+package dev.kaptan.api.engine.endpoints.loopback;
+
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.ApiServerConfig;
+import dev.kaptan.api.engine.ApiServerConfig.PortRange;
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
+import dev.kaptan.api.engine.authorization.PermissionChecker;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.status.ApiException;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** An API server for tests, with authentication and authorization but without a transport. */
+public final class InMemoryApiServer implements AutoCloseable {
+
+    /** The user that a trusted client is unless it sends a token or impersonates another. */
+    public static final User ADMINISTRATOR =
+            User.of("kubernetes-admin", User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
+
+    private static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
+    private static final long READY_TIMEOUT_NANOS = 60_000_000_000L;
+    private static final long READY_POLL_NANOS = 100_000;
+
+    private final ApiServer engine;
+    private final PermissionChecker permissions;
+    private final LoopbackAuthenticator authenticator;
+    private final boolean rbac;
+
+    /**
+     * Starts the server and waits until it is ready. The caller closes the store and the webhook
+     * client.
+     */
+    public InMemoryApiServer(
+            InMemoryServerSettings settings, KeyValueStore store, WebhookCaller webhooks) {
+        rbac = settings.rbac();
+        // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
+        // the first cluster's startup time in a JVM.
+        var given = settings.serviceAccounts();
+        var keys =
+                given == null
+                        ? CompletableFuture.supplyAsync(InMemoryApiServer::generateKeys)
+                        : CompletableFuture.completedFuture(given);
+        BuiltInKinds.kinds();
+        engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
+        permissions = new PermissionChecker(engine.authorizer());
+        authenticator = new LoopbackAuthenticator(engine.tokens(), permissions);
+        awaitReadiness();
+    }
+
+    private static ApiServerConfig config(
+            InMemoryServerSettings settings,
+            KeyValueStore store,
+            WebhookCaller webhooks,
+            ServiceAccountKeys keys) {
+        return new ApiServerConfig(
+                store,
+                ValueTransformer.PLAIN,
+                settings.clock(),
+                new SecureRandom(),
+                settings.serviceCidr(),
+                PortRange.NODE_PORTS,
+                "127.0.0.1",
+                settings.port(),
+                false,
+                keys,
+                List.of(),
+                AuthorizerChainFactory.NODE_RBAC,
+                settings.admission(),
+                webhooks,
+                KubeletStatsReader.NONE,
+                ComponentHealthReader.NONE,
+                AggregationConfig.NONE);
+    }
+
+    private static ServiceAccountKeys generateKeys() {
+        try {
+            var generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(256);
+            var pair = generator.generateKeyPair();
+            return new ServiceAccountKeys(pair.getPrivate(), pair.getPublic(), ISSUER);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("the JDK does not support EC keys", impossible);
+        }
+    }
+
+    private void awaitReadiness() {
+        long end = System.nanoTime() + READY_TIMEOUT_NANOS;
+        while (!engine.readiness().stream().allMatch(HealthCheck::passed)) {
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException("not ready in time: " + engine.readiness());
+            }
+            LockSupport.parkNanos(READY_POLL_NANOS);
+        }
+    }
+
+    /**
+     * Authenticates a call and parses its target.
+     *
+     * @param peer the user of the connection; a token or impersonation headers replace it
+     * @throws ApiException if the token is unknown or the impersonation is not authorized
+     */
+    public ApiRequest authenticate(ApiCall call, User peer) {
+        var user = promote(authenticator.of(call, promote(peer)));
+        return new ApiRequest(
+                call.method(),
+                RequestInfoFactory.parse(call.method(), call.path(), call.query()),
+                call.query(),
+                call.header("Accept", "*/*"),
+                call.header("Content-Type", ""),
+                call.header("User-Agent", ""),
+                user,
+                call.body());
+    }
+
+    /** Makes an authenticated user an administrator if RBAC is off. */
+    private User promote(User user) {
+        if (rbac
+                || user.name().equals(User.ANONYMOUS)
+                || user.groups().contains(User.MASTERS_GROUP)) {
+            return user;
+        }
+        var groups = Stream.concat(user.groups().stream(), Stream.of(User.MASTERS_GROUP)).toList();
+        return new User(user.name(), user.uid(), groups, user.extra());
+    }
+
+    /**
+     * Authorizes and serves a request.
+     *
+     * @throws ApiException with the Status to send if the request fails
+     */
+    public ApiResponse serve(ApiRequest request) {
+        permissions.require(request.user(), request.info());
+        return engine.serve(request);
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

@@ -1,0 +1,30 @@
+package dev.kaptan.api.engine.endpoints.loopback;
+
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Clock;
+
+/**
+ * The settings of an {@link InMemoryApiServer}.
+ *
+ * @param port the port that the {@code kubernetes} Service advertises
+ * @param rbac whether to enforce RBAC; otherwise every user is an administrator
+ * @param serviceAccounts the token keys; null to generate them
+ */
+public record InMemoryServerSettings(
+        Clock clock,
+        int port,
+        boolean rbac,
+        String serviceCidr,
+        AdmissionConfig admission,
+        @Nullable ServiceAccountKeys serviceAccounts) {
+
+    /** Returns settings with the default Service CIDR and admission plugins. */
+    public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
+        return new InMemoryServerSettings(
+                clock, port, rbac, "10.96.0.0/16", AdmissionConfig.BUILT_IN, null);
+    }
+}

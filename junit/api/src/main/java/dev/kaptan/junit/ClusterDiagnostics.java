@@ -1,0 +1,54 @@
+package dev.kaptan.junit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A suppressed exception that adds the cluster's state and timeline to a test failure. */
+final class ClusterDiagnostics extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+    private static final String DIRECTORY = "kaptan.reports.directory";
+    private static final int MAX_ENTRIES = 40;
+    private static final int MAX_FILE_NAME_LENGTH = 200;
+
+    private ClusterDiagnostics(String text) {
+        super(text, null, false, false);
+    }
+
+    /** Describes a namespace, and writes the timeline from a position on as an HTML file. */
+    static ClusterDiagnostics of(Kaptan cluster, String namespace, long from, String test) {
+        return new ClusterDiagnostics(
+                "namespace %s after %s:\n%s\ntimeline (%s):\n%s"
+                        .formatted(
+                                namespace,
+                                test,
+                                cluster.report(namespace),
+                                write(test, cluster.backend.timelineHtml(from, test)),
+                                cluster.backend.timelineText(from, MAX_ENTRIES)));
+    }
+
+    private static String write(String test, String html) {
+        var name = test.replaceAll("[^\\w.-]+", "-");
+        var file =
+                directory()
+                        .resolve(
+                                name.substring(Math.max(0, name.length() - MAX_FILE_NAME_LENGTH))
+                                        + ".html");
+        try {
+            Files.createDirectories(directory());
+            return Files.writeString(file, html).toUri().toString();
+        } catch (IOException e) {
+            return "cannot write " + file + "; set the system property " + DIRECTORY;
+        }
+    }
+
+    private static Path directory() {
+        return Path.of(System.getProperty(DIRECTORY, isGradle() ? "build/kaptan" : "target/kaptan"))
+                .toAbsolutePath();
+    }
+
+    static boolean isGradle() {
+        return System.getProperty("org.gradle.test.worker") != null;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.kaptan.junit;
+
+import dev.kaptan.junit.internal.IsolatedRuntime;
+import dev.kaptan.junit.internal.Registration;
+
+import java.io.File;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/**
+ * Points clients that configure themselves at the test cluster, and away from the developer's real
+ * one. It sets fabric8's system properties and the default client of the official library.
+ */
+final class DefaultClientConfig {
+
+    private static final String MASTER = "kubernetes.master";
+    private static final String NAMESPACE = "kubernetes.namespace";
+
+    private static final Map<String, String> FIXED =
+            Map.of(
+                    "kubernetes.auth.tryKubeConfig", "false",
+                    "kubernetes.auth.tryServiceAccount", "false",
+                    "kubernetes.tryNamespacePath", "false",
+                    "no.proxy", "127.0.0.1");
+
+    /** The actions that undo the redirection; empty while there is none. */
+    private static final Deque<Runnable> UNDO = new ArrayDeque<>();
+
+    private static final List<String> RUNNING_TESTS = new ArrayList<>();
+
+    /** The thread that attached each running cluster. */
+    private static final List<Thread> ATTACHED = new ArrayList<>();
+
+    /** The threads that are preparing a test class whose cluster is not attached yet. */
+    private static final Set<Thread> PREPARING = new HashSet<>();
+
+    private static boolean warned;
+
+    private DefaultClientConfig() {}
+
+    /**
+     * Redirects clients before their cluster exists, for those in static fields. Until a cluster is
+     * attached, their requests fail.
+     */
+    static synchronized void prepare() {
+        PREPARING.add(Thread.currentThread());
+        redirect();
+    }
+
+    /** Points clients at the current default URL. Only the first values are restored later. */
+    private static void redirect() {
+        var url = IsolatedRuntime.provider().defaultUrl();
+        var undo = new ArrayList<Runnable>();
+        undo.add(set(MASTER, url));
+        if (isOnClassPath(ClientFactory.OFFICIAL)) {
+            undo.add(ClientFactory.Official.setDefault(url));
+            warnAboutKubeconfig();
+        }
+        if (UNDO.isEmpty()) {
+            FIXED.forEach((key, value) -> undo.add(set(key, value)));
+            undo.add(set(NAMESPACE, "default"));
+            UNDO.addAll(undo);
+        }
+    }
+
+    /** Sets a system property, and returns the action that restores it. */
+    private static Runnable set(String key, String value) {
+        var before = System.setProperty(key, value);
+        return before == null
+                ? () -> System.clearProperty(key)
+                : () -> System.setProperty(key, before);
+    }
+
+    private static boolean isOnClassPath(String type) {
+        return DefaultClientConfig.class
+                        .getClassLoader()
+                        .getResource(type.replace('.', '/') + ".class")
+                != null;
+    }
+
+    /**
+     * The official client finds its kubeconfig through the environment, which Java cannot change.
+     */
+    private static void warnAboutKubeconfig() {
+        var home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        var file =
+                System.getenv()
+                        .getOrDefault("KUBECONFIG", home + "/.kube/config")
+                        .split(File.pathSeparator, -1)[0];
+        boolean reachable =
+                new File(file).isFile() || System.getenv("KUBERNETES_SERVICE_HOST") != null;
+        if (!warned && reachable && isOnClassPath("io.kubernetes.client.util.ClientBuilder")) {
+            warned = true;
+            System.getLogger("dev.kaptan.junit")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "Config.defaultClient() and ClientBuilder.standard() of the official"
+                                + " client reach this machine's real cluster, not the test cluster."
+                                + " Use the injected ApiClient, or"
+                                + " Configuration.getDefaultApiClient().");
+        }
+    }
+
+    /** Sends redirected clients to a cluster until the rule is closed, and then restores them. */
+    static synchronized ClusterRule attach(Kaptan cluster) {
+        if (UNDO.isEmpty()) {
+            redirect();
+        }
+        var route = cluster.backend.receiveDefaultClients();
+        var thread = Thread.currentThread();
+        PREPARING.remove(thread);
+        ATTACHED.add(thread);
+        return () -> detach(route, thread);
+    }
+
+    private static synchronized void detach(Registration route, Thread thread) {
+        route.close();
+        ATTACHED.remove(thread);
+        PREPARING.remove(thread);
+        if (ATTACHED.isEmpty() && !PREPARING.isEmpty()) {
+            redirect(); // the URL has expired with the last cluster
+        }
+        while (ATTACHED.isEmpty() && PREPARING.isEmpty() && !UNDO.isEmpty()) {
+            UNDO.pop().run();
+        }
+    }
+
+    /** Makes a test's namespace the default one for as long as no other test is running. */
+    static synchronized ClusterRule enterTest(String namespace) {
+        RUNNING_TESTS.add(namespace);
+        updateNamespace();
+        return () -> leaveTest(namespace);
+    }
+
+    private static synchronized void leaveTest(String namespace) {
+        RUNNING_TESTS.remove(namespace);
+        updateNamespace();
+    }
+
+    private static void updateNamespace() {
+        System.setProperty(NAMESPACE, RUNNING_TESTS.size() == 1 ? RUNNING_TESTS.get(0) : "default");
+    }
+
+    /**
+     * Runs an action in which fabric8 clients configure themselves for the given URL. That is
+     * impossible while clusters run in parallel; the requests of such clients then fail.
+     */
+    static <T> T withUrl(String url, Callable<T> action) throws Exception {
+        synchronized (DefaultClientConfig.class) {
+            if (PREPARING.isEmpty() && Set.copyOf(ATTACHED).size() == 1) {
+                var undo = List.of(set(MASTER, url), set(NAMESPACE, "default"));
+                try {
+                    return action.call();
+                } finally {
+                    undo.forEach(Runnable::run);
+                }
+            }
+        }
+        return action.call();
+    }
+}

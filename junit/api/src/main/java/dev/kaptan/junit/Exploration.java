@@ -1,0 +1,213 @@
+package dev.kaptan.junit;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DynamicTest;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Runs one test many times, each time on a new cluster and with one fault at one write of the
+ * operator, and checks that the cluster always ends in the same state.
+ *
+ * <pre>
+ * &#64;TestFactory
+ * Stream&lt;DynamicTest&gt; survivesFaults() {
+ *     return Exploration.of(connection -&gt; new GreetingOperator(connection.client(KubernetesClient.class)))
+ *             .manifests("greetings.yaml")
+ *             .tests(cluster -&gt; {
+ *                 var ada = cluster.client(KubernetesClient.class).resource(greeting("ada"));
+ *                 ada.create();
+ *                 ada.waitUntilCondition(each -&gt; each.getStatus() != null, 30, TimeUnit.SECONDS);
+ *             });
+ * }
+ * </pre>
+ *
+ * <p>Two runs without faults record the writes and the expected state. The faults at each write are
+ * a restart before it, a restart after it, a lost response, a conflict, and a stale cache. The
+ * comparison ignores generated names, UIDs, timestamps, allocated addresses, Events, Leases, and
+ * whatever the cluster's own controllers write. Instances are immutable.
+ *
+ * @see <a href="https://www.usenix.org/conference/osdi22/presentation/sun">Sieve (OSDI 2022)</a>
+ */
+public final class Exploration {
+
+    /** Starts a new instance of the operator, without any memory of an earlier one. */
+    @FunctionalInterface
+    public interface OperatorStarter {
+
+        /**
+         * Starts the operator. A fabric8 client that it builds by itself in this call reaches the
+         * run's cluster too.
+         *
+         * @param connection the operator's connection, in the namespace {@code default}
+         * @return the action that stops the operator
+         * @throws Exception if the operator cannot start
+         */
+        AutoCloseable start(ClusterConnection connection) throws Exception;
+    }
+
+    /** A step of a run. It may throw, and assert like any test. */
+    @FunctionalInterface
+    public interface Step {
+
+        /**
+         * Executes the step.
+         *
+         * @param cluster the run's cluster
+         * @throws Throwable to fail the run
+         */
+        void run(Kaptan cluster) throws Throwable;
+    }
+
+    private static final int DEFAULT_BUDGET = 200;
+
+    final OperatorStarter operator;
+    KaptanOptions options = KaptanOptions.DEFAULT;
+    List<Step> setup = List.of();
+    Map<String, List<String>> ignoredFields = Map.of();
+    Duration quietPeriod = Duration.ofMillis(100);
+    Duration timeout = Duration.ofSeconds(10);
+    int budget = DEFAULT_BUDGET;
+    @Nullable String replay = System.getProperty("kaptan.replay");
+
+    private Exploration(OperatorStarter operator) {
+        this.operator = operator;
+    }
+
+    /**
+     * Begins an exploration.
+     *
+     * @param operator starts the operator, once for each run and again after each restart
+     * @return an exploration with the default settings
+     */
+    public static Exploration of(OperatorStarter operator) {
+        return new Exploration(operator);
+    }
+
+    private Exploration with(Consumer<Exploration> change) {
+        var copy = new Exploration(operator);
+        copy.options = options;
+        copy.setup = setup;
+        copy.ignoredFields = ignoredFields;
+        copy.quietPeriod = quietPeriod;
+        copy.timeout = timeout;
+        copy.budget = budget;
+        copy.replay = replay;
+        change.accept(copy);
+        return copy;
+    }
+
+    /**
+     * Sets the options of each run's cluster.
+     *
+     * @param options the nodes and components
+     * @return the changed exploration
+     */
+    public Exploration options(KaptanOptions options) {
+        return with(copy -> copy.options = options);
+    }
+
+    /**
+     * Applies manifests before the operator starts.
+     *
+     * @param locations as for {@link Manifests#value}
+     * @return the changed exploration
+     */
+    public Exploration manifests(String... locations) {
+        var all = List.of(locations);
+        return beforeEachRun(
+                cluster -> all.forEach(location -> cluster.apply(location, "default")));
+    }
+
+    /**
+     * Adds a step that runs before the operator starts, for example to reset a fake of an external
+     * service or to script containers.
+     *
+     * @param step the step, which runs after those that were added earlier
+     * @return the changed exploration
+     */
+    public Exploration beforeEachRun(Step step) {
+        return with(copy -> copy.setup = Stream.concat(setup.stream(), Stream.of(step)).toList());
+    }
+
+    /**
+     * Excludes a field that differs from run to run, such as a generated password.
+     *
+     * @param kind the objects' kind, such as {@code Secret}
+     * @param path a dotted path as failures print it, such as {@code data.password}; everything
+     *     below it is excluded too
+     * @return the changed exploration
+     */
+    public Exploration ignoring(String kind, String path) {
+        var all = new HashMap<>(ignoredFields);
+        all.merge(
+                kind,
+                List.of(path),
+                (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+        return with(copy -> copy.ignoredFields = Map.copyOf(all));
+    }
+
+    /**
+     * Limits the number of runs with a fault. If there are more faults, they are sampled evenly,
+     * and one aborted test reports the rest.
+     *
+     * @param runs at least 1; the default is 200
+     * @return the changed exploration
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Exploration budget(int runs) {
+        if (runs < 1) {
+            throw new IllegalArgumentException("the budget must be at least 1 run, not " + runs);
+        }
+        return with(copy -> copy.budget = runs);
+    }
+
+    /**
+     * Sets how long no object may change before a run counts as finished. The runs without faults
+     * wait five times as long. A stale cache catches up after the operator has been silent for this
+     * long. Raise it for an operator that acts on timers.
+     *
+     * @param period real time; the default is 100 ms
+     * @return the changed exploration
+     */
+    public Exploration quietPeriod(Duration period) {
+        return with(copy -> copy.quietPeriod = period);
+    }
+
+    /**
+     * Sets how long the operator may take to reach the expected state after the test has returned.
+     * It must cover the operator's retry delays.
+     *
+     * @param timeout real time; the default is 10 seconds
+     * @return the changed exploration
+     */
+    public Exploration timeout(Duration timeout) {
+        return with(copy -> copy.timeout = timeout);
+    }
+
+    /**
+     * Runs only one fault, as the system property {@code kaptan.replay} does.
+     *
+     * @param fault the ID that a failure prints
+     * @return the changed exploration
+     */
+    public Exploration replay(String fault) {
+        return with(copy -> copy.replay = fault);
+    }
+
+    /**
+     * Returns the runs, for a {@code @TestFactory} method. The first is the run without faults; if
+     * it fails, there are no others. A run whose write does not occur is aborted.
+     *
+     * @param test creates objects and waits for their outcome, in the namespace {@code default}
+     * @return one dynamic test for each run
+     */
+    public Stream<DynamicTest> tests(Step test) {
+        return new ExplorationRunner(this, test).tests();
+    }
+}

@@ -1,0 +1,205 @@
+package dev.kaptan.junit;
+
+import dev.kaptan.junit.internal.IsolatedRuntime;
+
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.opentest4j.TestAbortedException;
+
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The JUnit extension behind {@link KaptanTest}. It starts a cluster before a class's first test
+ * and closes it after the last. Nested classes share the cluster.
+ */
+final class KaptanExtension
+        implements BeforeAllCallback,
+                AfterAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                TestInstancePreConstructCallback,
+                InvocationInterceptor,
+                ParameterResolver {
+
+    private static final Namespace STORE = Namespace.create(KaptanExtension.class);
+
+    /** A test's scope. JUnit would close the scope itself if the store held it directly. */
+    private record CurrentTest(TestScope scope) {}
+
+    /**
+     * Runs before the test class is initialized, so that clients in static fields are redirected.
+     */
+    KaptanExtension() {
+        if (IsolatedRuntime.isSupported()) {
+            DefaultClientConfig.prepare();
+        }
+    }
+
+    /**
+     * Closes a cluster with its class even if JUnit skips afterAll, because no instance could be
+     * created.
+     */
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only this type
+    private record ClusterCloser(TestClassCluster holder)
+            implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+
+        @Override
+        public void close() {
+            holder.close();
+        }
+    }
+
+    /**
+     * With one instance for all tests, the constructor or Spring starts the cluster before
+     * beforeAll.
+     */
+    @Override
+    public void preConstructTestInstance(
+            TestInstanceFactoryContext instance, ExtensionContext context) {
+        holder(context);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        var cluster = cluster(context);
+        if (!holder(context).isOwnedBy(context.getRequiredTestClass())) {
+            holder(context).requireSameOptions(context.getRequiredTestClass());
+            cluster.applyManifestsOf(context.getRequiredTestClass(), "default");
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (holder(context).isOwnedBy(context.getRequiredTestClass())) {
+            holder(context).close();
+        }
+    }
+
+    /**
+     * Returns the holder of the outermost annotated class, which may be a subclass of the one that
+     * declares a nested class.
+     */
+    private static TestClassCluster holder(ExtensionContext context) {
+        var store = context.getStore(STORE);
+        var holder = store.get(TestClassCluster.class, TestClassCluster.class);
+        if (holder == null) {
+            holder =
+                    Objects.requireNonNull(
+                            TestClassCluster.forTestClass(context.getRequiredTestClass()));
+            store.put(TestClassCluster.class, holder);
+            store.put(ClusterCloser.class, new ClusterCloser(holder));
+        }
+        return holder;
+    }
+
+    private static Kaptan cluster(ExtensionContext context) {
+        return holder(context).cluster();
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        var cluster = cluster(context);
+        var scope = new TestScope(cluster, context.getRequiredTestMethod().getName());
+        context.getStore(STORE).put(CurrentTest.class, new CurrentTest(scope));
+        cluster.enter(scope);
+        cluster.applyManifestsOf(context.getRequiredTestMethod(), scope.namespace());
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        var test = context.getStore(STORE).get(CurrentTest.class, CurrentTest.class);
+        if (test != null) {
+            try (var scope = test.scope()) {
+                context.getExecutionException()
+                        .ifPresent(failure -> addDiagnostics(failure, context));
+            }
+        }
+    }
+
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> invocation,
+            DynamicTestInvocationContext test,
+            ExtensionContext context)
+            throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Throwable failure) {
+            addDiagnostics(failure, context);
+            throw failure;
+        }
+    }
+
+    private static void addDiagnostics(Throwable failure, ExtensionContext context) {
+        var test = context.getStore(STORE).get(CurrentTest.class, CurrentTest.class);
+        if (test != null
+                && !(failure instanceof TestAbortedException)
+                && Stream.of(failure.getSuppressed())
+                        .noneMatch(ClusterDiagnostics.class::isInstance)) {
+            failure.addSuppressed(test.scope().diagnostics(nameOf(context)));
+        }
+    }
+
+    /**
+     * Returns a name such as {@code WebTest.scales}, with the number of a repeated or dynamic test.
+     */
+    private static String nameOf(ExtensionContext context) {
+        var owner = context;
+        while (owner.getTestMethod().isEmpty()) {
+            owner = owner.getParent().orElseThrow();
+        }
+        var numbers =
+                Pattern.compile(":#(\\d+)]")
+                        .matcher(context.getUniqueId())
+                        .results()
+                        .map(each -> "." + each.group(1));
+        return owner.getRequiredTestClass().getName().replaceAll(".*\\.", "").replace('$', '.')
+                + "."
+                + owner.getRequiredTestMethod().getName()
+                + numbers.collect(Collectors.joining());
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        var type = parameter.getParameter().getType();
+        return type == Kaptan.class
+                || type == ClusterConnection.class
+                || ClientFactory.supports(type);
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        var cluster = cluster(context);
+        var type = parameter.getParameter().getType();
+        if (type == Kaptan.class) {
+            return cluster;
+        }
+        var connection =
+                cluster.connect(
+                        parameter
+                                .findAnnotation(ClientName.class)
+                                .map(ClientName::value)
+                                .orElse(ClusterConnection.TEST));
+        if (type == ClusterConnection.class) {
+            return connection;
+        }
+        var client = connection.client(type);
+        if (client instanceof AutoCloseable closeable) {
+            cluster.closeWithTest(closeable);
+        }
+        return client;
+    }
+}

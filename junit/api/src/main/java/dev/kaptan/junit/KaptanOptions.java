@@ -1,0 +1,70 @@
+package dev.kaptan.junit;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The options of a cluster. Instances are immutable.
+ *
+ * <pre>{@code
+ * try (var cluster = Kaptan.start(KaptanOptions.DEFAULT.withNodes(3))) {
+ *     cluster.loseNode("node-3");
+ * }
+ * }</pre>
+ */
+public final class KaptanOptions {
+
+    /** One node, RBAC enforced, and all components running. */
+    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of());
+
+    private static final int MAX_NODES = 1000;
+
+    final int nodes;
+    final boolean rbac;
+    final Set<String> disabled;
+
+    private KaptanOptions(int nodes, boolean rbac, Set<String> disabled) {
+        this.nodes = nodes;
+        this.rbac = rbac;
+        this.disabled = disabled;
+    }
+
+    /**
+     * Sets the number of simulated nodes, which are named {@code node-1} and so on.
+     *
+     * @param nodes 0 to 1000; with 0, Pods stay pending
+     * @return the changed options
+     * @throws IllegalArgumentException if the number is out of range
+     */
+    public KaptanOptions withNodes(int nodes) {
+        if (nodes < 0 || nodes > MAX_NODES) {
+            throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
+        }
+        return new KaptanOptions(nodes, rbac, disabled);
+    }
+
+    /**
+     * Sets whether RBAC is enforced.
+     *
+     * @param rbac false to make every user an administrator
+     * @return the changed options
+     */
+    public KaptanOptions withRbac(boolean rbac) {
+        return new KaptanOptions(nodes, rbac, disabled);
+    }
+
+    /**
+     * Switches components off, for tests that write a status themselves. An unknown name makes
+     * {@link Kaptan#start(KaptanOptions)} fail with a list of the valid ones.
+     *
+     * @param components {@code scheduler}, {@code kubelet}, or controllers as
+     *     kube-controller-manager names them, such as {@code deployment-controller}
+     * @return the changed options
+     */
+    public KaptanOptions without(String... components) {
+        var all = new HashSet<>(disabled);
+        all.addAll(List.of(components));
+        return new KaptanOptions(nodes, rbac, Set.copyOf(all));
+    }
+}

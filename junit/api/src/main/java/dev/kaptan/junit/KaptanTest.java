@@ -1,0 +1,65 @@
+package dev.kaptan.junit;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs a test class against its own Kubernetes cluster in the same JVM. The cluster starts before
+ * the first test and closes after the last, and nested classes share it.
+ *
+ * <p>Each test gets its own namespace. Methods can declare these parameters: a fabric8 {@code
+ * KubernetesClient}, an {@code ApiClient} of the official client, a {@link ClusterConnection}, or
+ * the {@link Kaptan} cluster. When a test fails, its stack trace includes the objects and Events of
+ * its namespace and a timeline of all writes.
+ *
+ * <pre>
+ * &#64;KaptanTest
+ * class WebTest {
+ *     &#64;Test
+ *     &#64;Manifests("web.yaml")
+ *     void runsThreePods(KubernetesClient client) {
+ *         var web = client.apps().deployments().withName("web");
+ *         web.waitUntilReady(1, TimeUnit.MINUTES);
+ *     }
+ * }
+ * </pre>
+ *
+ * <p>While the class runs, fabric8 clients that configure themselves reach its cluster too. While
+ * several such classes run in parallel, the requests of those clients fail with 400.
+ *
+ * <p>The tests fail with an {@link IllegalStateException} if the JVM is older than Java 21.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+@Documented
+@ExtendWith(KaptanExtension.class)
+public @interface KaptanTest {
+
+    /**
+     * See {@link KaptanOptions#withNodes}.
+     *
+     * @return the number of simulated nodes
+     */
+    int nodes() default 1;
+
+    /**
+     * See {@link KaptanOptions#withRbac}.
+     *
+     * @return true to enforce RBAC
+     */
+    boolean rbac() default true;
+
+    /**
+     * See {@link KaptanOptions#without}.
+     *
+     * @return the components that do not run, such as {@code deployment-controller}
+     */
+    String[] without() default {};
+}

@@ -1,0 +1,22 @@
+package dev.kaptan.junit.internal;
+
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/** The entry point of the runtime, found by {@link ServiceLoader} in its class loader. */
+public interface ClusterProvider {
+
+    /**
+     * Starts a cluster.
+     *
+     * @param disabled the components that do not run
+     * @throws IllegalArgumentException if a component is unknown
+     */
+    ClusterBackend start(int nodes, boolean rbac, Set<String> disabled);
+
+    /**
+     * Returns the URL for clients that configure themselves. It leads to the one cluster that
+     * {@link ClusterBackend#receiveDefaultClients} selects, and expires when that cluster ends.
+     */
+    String defaultUrl();
+}

@@ -1,0 +1,35 @@
+package dev.kaptan.junit.exploration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.time.Duration;
+
+@Tag("integration")
+class SeededBugsTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void theExplorationFindsTheBug(SeededBug bug) {
+        var results =
+                Explorations.results(
+                        bug.exploration(false).timeout(Duration.ofSeconds(2)).tests(bug::test));
+        assertThat(results)
+                .containsEntry("without faults", Explorations.PASSED)
+                .containsKey(bug.run);
+        assertThat(results.get(bug.run)).contains("Fault: " + bug.run, bug.difference);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theCorrectedOperatorPassesEveryRun(SeededBug bug) {
+        var results = Explorations.results(bug.exploration(true).tests(bug::test));
+        assertThat(results)
+                .hasSizeGreaterThan(8)
+                .allSatisfy(
+                        (run, result) -> assertThat(result).as(run).isEqualTo(Explorations.PASSED));
+    }
+}

@@ -1,0 +1,73 @@
+package dev.kaptan.testcluster;
+
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.testcluster.gateway.Caller;
+import dev.kaptan.testcluster.http.HttpListener;
+import dev.kaptan.testcluster.http.RequestRouter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Routes the requests of clients that configure themselves to the one cluster that is running.
+ * Their URL contains a generation, so that an operator that a test leaves running cannot reach the
+ * cluster of the next class. Thread-safe.
+ */
+final class DefaultClientRouter implements RequestRouter {
+
+    private static final Caller APPLICATION =
+            Caller.administrator("application", Caller.Role.CLIENT);
+
+    private final List<TestCluster> clusters = new ArrayList<>();
+    private @Nullable HttpListener listener;
+    private long generation = 1;
+
+    synchronized String url() {
+        if (listener == null) {
+            listener = HttpListener.onLoopback();
+            listener.start(this);
+        }
+        return "http://127.0.0.1:" + listener.port() + prefix();
+    }
+
+    private String prefix() {
+        return "/clusters/" + generation;
+    }
+
+    synchronized Registration add(TestCluster cluster) {
+        clusters.add(cluster);
+        return () -> remove(cluster);
+    }
+
+    private synchronized void remove(TestCluster cluster) {
+        if (clusters.remove(cluster) && clusters.isEmpty()) {
+            generation++;
+        }
+    }
+
+    @Override
+    public synchronized Route route(String path, @Nullable X509Certificate certificate) {
+        if (!path.startsWith(prefix() + "/")) {
+            throw rejection("its test class has ended. Create a new client for each class");
+        }
+        if (clusters.isEmpty()) {
+            throw rejection(
+                    "no test cluster is running yet. Send requests from @BeforeAll or later");
+        }
+        if (clusters.size() > 1) {
+            throw rejection(
+                    clusters.size()
+                            + " test clusters are running in parallel. Use the injected client");
+        }
+        return clusters.getFirst().route(APPLICATION, path.substring(prefix().length()));
+    }
+
+    private static ApiException rejection(String why) {
+        return ApiException.badRequest(
+                "kaptan-junit cannot route a client that configured itself: " + why);
+    }
+}

@@ -1,0 +1,217 @@
+package dev.kaptan.testcluster;
+
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.junit.internal.ClusterBackend;
+import dev.kaptan.junit.internal.ContainerRule;
+import dev.kaptan.junit.internal.FaultRegistration;
+import dev.kaptan.junit.internal.FaultSpec;
+import dev.kaptan.junit.internal.ManifestText;
+import dev.kaptan.junit.internal.OperatorRun;
+import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.junit.internal.RunSettings;
+import dev.kaptan.testcluster.explore.SupervisedRun;
+import dev.kaptan.testcluster.fault.FaultInjector;
+import dev.kaptan.testcluster.gateway.Caller;
+import dev.kaptan.testcluster.gateway.RequestInterceptor;
+import dev.kaptan.testcluster.http.HttpListener;
+import dev.kaptan.testcluster.manifest.ManifestApplier;
+import dev.kaptan.testcluster.rbac.RbacRecorder;
+import dev.kaptan.testcluster.report.ClusterReport;
+import dev.kaptan.testcluster.timeline.TimelineRenderer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** A test cluster on a loopback port, with the operations of kaptan-junit's API. */
+final class JunitCluster implements ClusterBackend {
+
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long other operations wait for the cluster to be idle before they go on regardless. */
+    private static final Duration BRIEF_IDLE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final TestCluster cluster;
+    private final HttpListener listener;
+    private final String url;
+    private final DefaultClientRouter defaultClients;
+    private final ClientRegistry clients = new ClientRegistry();
+    private final RbacRecorder rbac = new RbacRecorder();
+    private final FaultInjector faults;
+
+    JunitCluster(TestCluster cluster, HttpListener listener, DefaultClientRouter defaultClients) {
+        this.cluster = cluster;
+        this.listener = listener;
+        this.defaultClients = defaultClients;
+        url = "http://127.0.0.1:" + listener.port();
+        faults = new FaultInjector(cluster.gateway.watches(), cluster.timeline);
+        cluster.gateway.add(rbac);
+        cluster.gateway.add(faults);
+        cluster.store.startRecording();
+        listener.start((path, certificate) -> clients.route(cluster, path));
+    }
+
+    @Override
+    public String url(String client, @Nullable String user) {
+        var identity = user == null ? InMemoryApiServer.ADMINISTRATOR : serviceAccount(user);
+        return url(new Caller(client, Caller.Role.CLIENT, identity, RequestInterceptor.NONE));
+    }
+
+    private static User serviceAccount(String user) {
+        var namespace = user.split(":", -1)[2];
+        return User.of(
+                user,
+                "system:serviceaccounts",
+                "system:serviceaccounts:" + namespace,
+                User.AUTHENTICATED_GROUP);
+    }
+
+    private String url(Caller caller) {
+        return url + clients.prefixOf(caller);
+    }
+
+    @Override
+    public Registration receiveDefaultClients() {
+        return defaultClients.add(cluster);
+    }
+
+    @Override
+    public void apply(List<ManifestText> files, String namespace) {
+        new ManifestApplier(
+                        cluster.transport.client(Caller.administrator("kaptan", Caller.Role.SETUP)))
+                .apply(files, namespace);
+    }
+
+    @Override
+    public void createNamespace(String name) {
+        try {
+            cluster.createNamespace(name);
+        } catch (ApiException rejection) {
+            throw new IllegalArgumentException(rejection.getMessage());
+        }
+    }
+
+    @Override
+    public void deleteNamespace(String name) {
+        try {
+            cluster.deleteNamespace(name);
+        } catch (ApiException rejection) {
+            // The test has deleted it, or has installed a webhook that objects.
+            cluster.timeline.note(
+                    "kaptan",
+                    "the namespace " + name + " was not deleted: " + rejection.getMessage());
+        }
+    }
+
+    @Override
+    public Clock clock() {
+        return cluster.clock;
+    }
+
+    @Override
+    public void advance(Duration by) {
+        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
+        cluster.clock.advance(by);
+        if (cluster.hasComponents()) {
+            cluster.nodes().resync();
+        }
+        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
+    }
+
+    @Override
+    public void awaitIdle() {
+        var busy = cluster.awaitIdle(IDLE_TIMEOUT);
+        if (!busy.isEmpty()) {
+            throw new IllegalStateException(
+                    "the cluster is not idle after %d s: %s. The last writes were:\n%s"
+                            .formatted(
+                                    IDLE_TIMEOUT.toSeconds(),
+                                    busy,
+                                    timelineText(Math.max(0, timelinePosition() - 10), 10)));
+        }
+    }
+
+    @Override
+    public FaultRegistration inject(FaultSpec fault) {
+        return faults.inject(fault);
+    }
+
+    @Override
+    public Registration simulate(ContainerRule rule) {
+        var nodes = cluster.nodes();
+        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT); // a container that is starting would miss the rule
+        return cluster.containerRules.add(rule, nodes);
+    }
+
+    @Override
+    public Registration routeService(String namespace, String name, URI target) {
+        return cluster.webhooks.add(namespace, name, target);
+    }
+
+    @Override
+    public void loseNode(String name) {
+        cluster.nodes().lose(name);
+    }
+
+    @Override
+    public void recoverNode(String name) {
+        cluster.nodes().recover(name);
+    }
+
+    @Override
+    public String requiredRbac(String client) {
+        return rbac.roles(client);
+    }
+
+    @Override
+    public String report(String namespace) {
+        cluster.awaitIdle(BRIEF_IDLE_TIMEOUT);
+        return ClusterReport.of(
+                cluster.store
+                        .objects()
+                        .filter(each -> Json.text(each, "metadata", "namespace").equals(namespace))
+                        .toList());
+    }
+
+    @Override
+    public long timelinePosition() {
+        return cluster.timeline.position();
+    }
+
+    @Override
+    public String timelineText(long from, int maxEntries) {
+        return TimelineRenderer.text(cluster.timeline.since(from), maxEntries);
+    }
+
+    @Override
+    public String timelineHtml(long from, String title) {
+        return TimelineRenderer.html(cluster.timeline.since(from), title);
+    }
+
+    @Override
+    public OperatorRun startOperator(
+            Function<String, AutoCloseable> startAtUrl, RunSettings settings) {
+        var parts =
+                new SupervisedRun.Cluster(
+                        cluster.gateway,
+                        cluster.store,
+                        cluster.timeline,
+                        () -> cluster.busy().isEmpty(),
+                        this::url);
+        return new SupervisedRun(parts, startAtUrl, settings);
+    }
+
+    @Override
+    public void close() {
+        try (cluster) {
+            listener.close();
+        }
+    }
+}

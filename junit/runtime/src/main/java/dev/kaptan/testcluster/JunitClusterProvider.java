@@ -1,0 +1,35 @@
+package dev.kaptan.testcluster;
+
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.junit.internal.ClusterBackend;
+import dev.kaptan.junit.internal.ClusterProvider;
+import dev.kaptan.testcluster.http.HttpListener;
+
+import java.util.Set;
+
+/** The entry point that kaptan-junit calls across its class loader boundary. */
+public final class JunitClusterProvider implements ClusterProvider {
+
+    private final DefaultClientRouter defaultClients = new DefaultClientRouter();
+
+    @Override
+    public ClusterBackend start(int nodes, boolean rbac, Set<String> disabled) {
+        ClusterComponents.requireKnown(disabled);
+        var listener = HttpListener.onLoopback();
+        try {
+            var cluster =
+                    new TestCluster(
+                            clock -> InMemoryServerSettings.of(clock, listener.port(), rbac));
+            cluster.enableComponents(nodes, disabled);
+            return new JunitCluster(cluster, listener, defaultClients);
+        } catch (RuntimeException | Error failure) {
+            listener.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public String defaultUrl() {
+        return defaultClients.url();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.kaptan.testcluster;
+
+import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
+import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.junit.internal.Registration;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Calls webhooks, and sends the calls for some Services to servers of the test. Thread-safe. */
+final class RoutedWebhookCaller implements WebhookCaller, AutoCloseable {
+
+    private final WebhookClient client = new WebhookClient();
+    private final Map<String, URI> routes = new ConcurrentHashMap<>();
+
+    Registration add(String namespace, String service, URI target) {
+        if (!target.toString().matches("https?://[^/?#]+/?")) {
+            throw new IllegalArgumentException(
+                    "the target must look like http://localhost:8080, not " + target);
+        }
+        var key = namespace + "/" + service;
+        var origin = URI.create(target.getScheme() + "://" + target.getRawAuthority());
+        routes.put(key, origin);
+        return () -> routes.remove(key, origin);
+    }
+
+    @Override
+    public @Nullable URI route(String namespace, String service) {
+        return routes.get(namespace + "/" + service);
+    }
+
+    @Override
+    public byte[] post(WebhookEndpoint endpoint, byte[] json, Duration timeout) {
+        return client.post(endpoint, json, timeout);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

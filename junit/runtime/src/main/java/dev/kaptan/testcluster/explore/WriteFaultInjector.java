@@ -1,0 +1,268 @@
+package dev.kaptan.testcluster.explore;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.junit.internal.InjectionPoint;
+import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.junit.internal.RunSettings;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+import dev.kaptan.testcluster.gateway.ClientRequest;
+import dev.kaptan.testcluster.gateway.ClusterGateway;
+import dev.kaptan.testcluster.gateway.OpenWatches;
+import dev.kaptan.testcluster.gateway.RequestInterceptor;
+import dev.kaptan.testcluster.gateway.ResponseLostException;
+import dev.kaptan.testcluster.timeline.Timeline;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists an operator's writes, and injects one fault at one of them. Thread-safe. */
+final class WriteFaultInjector implements RequestInterceptor {
+
+    private static final String TOUCH =
+            "{\"metadata\":{\"annotations\":{\"kaptan.dev/conflict\":%s}}}";
+
+    /** The longest time for which a cache is stale, in quiet periods. */
+    private static final int MAX_STALE_PERIODS = 20;
+
+    private final ClusterGateway gateway;
+    private final Timeline timeline;
+    private final GeneratedNames names;
+    private final Runnable restart;
+    private final @Nullable String faultId;
+    private final Duration quietPeriod;
+    private final Map<List<String>, Integer> occurrences = new ConcurrentHashMap<>();
+    private final List<InjectionPoint> points = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean injected = new AtomicBoolean();
+    private volatile boolean stale;
+    private final Set<String> leases = ConcurrentHashMap.newKeySet();
+    private volatile long lastRequestNanos = System.nanoTime();
+
+    /** Whether a response was lost and the operator has not reacted yet. */
+    private volatile boolean retryExpected;
+
+    WriteFaultInjector(
+            ClusterGateway gateway,
+            Timeline timeline,
+            GeneratedNames names,
+            Runnable restart,
+            RunSettings settings) {
+        this.gateway = gateway;
+        this.timeline = timeline;
+        this.names = names;
+        this.restart = restart;
+        faultId = settings.fault();
+        quietPeriod = settings.quietPeriod();
+        if (faultId != null) {
+            WriteFault.of(faultId);
+        }
+    }
+
+    List<InjectionPoint> points() {
+        return List.copyOf(points);
+    }
+
+    boolean hasInjected() {
+        return injected.get();
+    }
+
+    boolean isCacheStale() {
+        return stale;
+    }
+
+    /**
+     * Returns whether the operator has made a request within the period, or is about to retry one.
+     */
+    boolean isOperatorActive(Duration period) {
+        return retryExpected || System.nanoTime() - lastRequestNanos < period.toNanos();
+    }
+
+    @Override
+    public ApiResponse intercept(ClientRequest request, Next next) throws InterruptedException {
+        lastRequestNanos = System.nanoTime();
+        retryExpected = false;
+        if (!request.isWrite()) {
+            return next.proceed();
+        }
+        if (request.resource().equals("leases")) {
+            leases.add(
+                    "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
+                            .formatted(request.info().namespace(), request.name()));
+        }
+        var target = target(request);
+        var write = new OperatorWrite(target, occurrences.getOrDefault(target, 0) + 1);
+        var fault = faultId == null || injected.get() ? null : WriteFault.of(faultId);
+        if (fault != null && fault.at(write).id().equals(faultId)) {
+            return inject(fault, write, request, next);
+        }
+        var applicable =
+                Stream.of(WriteFault.values()).filter(each -> isApplicable(each, request)).toList();
+        var response = next.proceed();
+        if (request.author().hasWritten()) {
+            var counted = new OperatorWrite(target, occurrences.merge(target, 1, Integer::sum));
+            boolean created =
+                    response instanceof ApiResponse.Document document
+                            && document.code() == HttpURLConnection.HTTP_CREATED;
+            applicable.stream()
+                    .filter(each -> each != WriteFault.CONFLICT || !created)
+                    .forEach(each -> points.add(each.at(counted)));
+        }
+        return response;
+    }
+
+    private List<String> target(ClientRequest request) {
+        var namespace = request.info().insideNamespace() ? request.info().namespace() : "default";
+        var name = names.mask(request.name(), "");
+        return List.of(
+                request.info().verb(),
+                request.resource(),
+                namespace.equals("default") ? name : namespace + "/" + name);
+    }
+
+    private boolean isApplicable(WriteFault fault, ClientRequest request) {
+        return switch (fault) {
+            case RESTART_BEFORE, RESTART_AFTER, LOST_RESPONSE -> true;
+            case CONFLICT -> hasPrecondition(request);
+            case STALE_CACHE -> !gateway.watches().matching(watchesOf(request)).isEmpty();
+        };
+    }
+
+    /** Only a write that names a resourceVersion can conflict on a real cluster. */
+    private static boolean hasPrecondition(ClientRequest request) {
+        var body = request.body();
+        return !request.info().name().isEmpty()
+                && !request.info().verb().equals("create")
+                && (!Json.text(body, "metadata", "resourceVersion").isEmpty()
+                        || !Json.text(body, "preconditions", "resourceVersion").isEmpty()
+                        || (body.isArray()
+                                && body.valueStream()
+                                        .anyMatch(step ->
+                                                Json.text(step, "path")
+                                                        .equals("/metadata/resourceVersion"))));
+    }
+
+    private static Predicate<ClientRequest> watchesOf(ClientRequest write) {
+        return watch ->
+                watch.caller().name().equals(OperatorProcess.CLIENT)
+                        && watch.info().resource().equals(write.info().resource())
+                        && watch.info().apiGroup().equals(write.info().apiGroup());
+    }
+
+    private ApiResponse inject(
+            WriteFault fault, OperatorWrite write, ClientRequest request, Next next)
+            throws InterruptedException {
+        BooleanSupplier claim = () -> claim(fault.at(write));
+        return switch (fault) {
+            case RESTART_BEFORE -> claim.getAsBoolean() ? kill() : next.proceed();
+            case CONFLICT -> {
+                if (claim.getAsBoolean()) {
+                    touch(request.info());
+                }
+                yield next.proceed();
+            }
+            case RESTART_AFTER, LOST_RESPONSE -> {
+                var response = next.proceed();
+                if (!request.author().hasWritten() || !claim.getAsBoolean()) {
+                    yield response;
+                }
+                if (fault == WriteFault.LOST_RESPONSE) {
+                    retryExpected = true;
+                    throw new ResponseLostException();
+                }
+                yield kill();
+            }
+            case STALE_CACHE -> withStaleCache(request, next, claim);
+        };
+    }
+
+    private boolean claim(InjectionPoint point) {
+        boolean first = injected.compareAndSet(false, true);
+        if (first) {
+            timeline.note(OperatorProcess.CLIENT, "FAULT: " + point.description());
+        }
+        return first;
+    }
+
+    /** Saves the next instance from waiting until its predecessor's leadership has expired. */
+    void deleteLeases() {
+        for (var path : leases) {
+            try {
+                gateway.send("DELETE", path, "application/json", "{}");
+            } catch (ApiException absent) {
+                leases.remove(path);
+            }
+        }
+    }
+
+    private ApiResponse kill() {
+        restart.run();
+        throw OperatorProcess.killedError();
+    }
+
+    /**
+     * Changes the object and changes it back, so that the conflict and its watch events are real.
+     */
+    private void touch(RequestInfo info) {
+        var path =
+                info.subresource().isEmpty()
+                        ? info.path()
+                        : info.path().substring(0, info.path().lastIndexOf('/'));
+        try {
+            for (var value : List.of("\"true\"", "null")) {
+                gateway.send("PATCH", path, "application/merge-patch+json", TOUCH.formatted(value));
+            }
+        } catch (ApiException rejected) {
+            timeline.note(
+                    OperatorProcess.CLIENT,
+                    "the conflicting write failed: " + rejected.getMessage());
+        }
+    }
+
+    /** Withholds the events of the written resource, while the operator reacts to all others. */
+    private ApiResponse withStaleCache(ClientRequest request, Next next, BooleanSupplier claim)
+            throws InterruptedException {
+        var lag = gateway.watches().delay(watchesOf(request), OpenWatches.INDEFINITE);
+        try {
+            return next.proceed();
+        } finally {
+            if (request.author().hasWritten() && claim.getAsBoolean()) {
+                stale = true;
+                BlockingIoThreads.builder().name("kaptan-stale-cache").start(() -> catchUp(lag));
+            } else {
+                lag.close();
+            }
+        }
+    }
+
+    /** Delivers the withheld events once the operator has made no request for the quiet period. */
+    private void catchUp(Registration lag) {
+        long end = System.nanoTime() + MAX_STALE_PERIODS * quietPeriod.toNanos();
+        lastRequestNanos = System.nanoTime();
+        try (lag) {
+            for (long wait = quietPeriod.toNanos();
+                    wait > 0 && System.nanoTime() - end < 0;
+                    wait = lastRequestNanos + quietPeriod.toNanos() - System.nanoTime()) {
+                TimeUnit.NANOSECONDS.sleep(wait);
+            }
+            timeline.note(OperatorProcess.CLIENT, "the cache catches up");
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } finally {
+            stale = false;
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.kaptan.testcluster.fault;
+
+import dev.kaptan.api.engine.endpoints.loopback.InjectedError;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.junit.internal.FaultRegistration;
+import dev.kaptan.junit.internal.FaultSpec;
+import dev.kaptan.junit.internal.FaultSpec.Effect;
+import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.testcluster.gateway.ClientRequest;
+import dev.kaptan.testcluster.gateway.OpenWatches;
+import dev.kaptan.testcluster.gateway.RequestInterceptor;
+import dev.kaptan.testcluster.gateway.ResponseLostException;
+import dev.kaptan.testcluster.gateway.WatchRelay;
+import dev.kaptan.testcluster.timeline.Timeline;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Applies the oldest matching fault to each request of a test's clients. Thread-safe. */
+public final class FaultInjector implements RequestInterceptor {
+
+    private final OpenWatches watches;
+    private final Timeline timeline;
+    private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
+
+    public FaultInjector(OpenWatches watches, Timeline timeline) {
+        this.watches = watches;
+        this.timeline = timeline;
+    }
+
+    private final class ActiveFault implements FaultRegistration {
+
+        private final FaultSpec spec;
+        private final AtomicInteger hits = new AtomicInteger();
+        private Registration lag = () -> {};
+
+        ActiveFault(FaultSpec spec) {
+            this.spec = spec;
+        }
+
+        boolean matches(ClientRequest request) {
+            boolean applicable =
+                    switch (spec.effect()) {
+                        case ERROR, DELAY -> request.info().resourceRequest();
+                        case LOST_RESPONSE -> request.isWrite();
+                        case WATCH_LAG, WATCH_DROP, WATCH_EXPIRY ->
+                                request.info().verb().equals("watch");
+                    };
+            return applicable
+                    && spec.attributes().entrySet().stream()
+                            .allMatch(each -> has(request, each.getKey(), each.getValue()));
+        }
+
+        /** Counts a hit unless the fault is used up. */
+        boolean tryHit() {
+            return hits.getAndUpdate(count -> count < spec.times() ? count + 1 : count)
+                    < spec.times();
+        }
+
+        void note(ClientRequest request) {
+            timeline.note(request.caller().name(), "FAULT: " + spec + " for " + request);
+        }
+
+        @Override
+        public int hits() {
+            return hits.get();
+        }
+
+        @Override
+        public void close() {
+            faults.remove(this);
+            lag.close();
+        }
+    }
+
+    private static boolean has(ClientRequest request, FaultSpec.Attribute attribute, String value) {
+        var info = request.info();
+        return switch (attribute) {
+            case CLIENT -> value.equals(request.caller().name());
+            case VERB -> value.equals(info.verb());
+            case RESOURCE ->
+                    value.equals(info.resource())
+                            || value.equals(info.resource() + "." + info.apiGroup());
+            case SUBRESOURCE -> value.equals(info.subresource());
+            case NAMESPACE -> value.equals(info.namespace());
+            case NAME -> value.equals(request.name());
+        };
+    }
+
+    /** Adds a fault. A fault for watches also affects those that are open. */
+    public FaultRegistration inject(FaultSpec spec) {
+        var fault = new ActiveFault(spec);
+        if (spec.effect() == Effect.WATCH_LAG) {
+            fault.lag = watches.delay(fault::matches, spec.duration());
+        }
+        var open =
+                spec.effect() == Effect.ERROR || spec.effect() == Effect.DELAY
+                        ? List.<WatchRelay>of()
+                        : watches.matching(fault::matches);
+        fault.hits.set(open.size());
+        faults.add(fault);
+        for (var watch : open) {
+            fault.note(watch.request());
+            end(watch, spec.effect());
+        }
+        return fault;
+    }
+
+    private static void end(WatchRelay watch, Effect effect) {
+        if (effect == Effect.WATCH_DROP) {
+            watch.drop();
+        } else if (effect == Effect.WATCH_EXPIRY) {
+            watch.expire();
+        }
+    }
+
+    @Override
+    public ApiResponse intercept(ClientRequest request, Next next) throws InterruptedException {
+        for (var fault : faults) {
+            // A lag is applied separately and does not keep later faults from a watch.
+            if (fault.matches(request)
+                    && fault.tryHit()
+                    && fault.spec.effect() != Effect.WATCH_LAG) {
+                fault.note(request);
+                return apply(fault.spec, next);
+            }
+        }
+        return next.proceed();
+    }
+
+    private static ApiResponse apply(FaultSpec spec, Next next) throws InterruptedException {
+        return switch (spec.effect()) {
+            case ERROR -> throw InjectedError.failure(spec.code());
+            case DELAY -> {
+                Thread.sleep(spec.duration());
+                yield next.proceed();
+            }
+            case LOST_RESPONSE -> throw loseResponse(next);
+            case WATCH_LAG, WATCH_DROP, WATCH_EXPIRY -> {
+                var response = next.proceed();
+                if (response instanceof ApiResponse.Watch watch
+                        && watch.frames() instanceof WatchRelay relay) {
+                    end(relay, spec.effect());
+                }
+                yield response;
+            }
+        };
+    }
+
+    private static ResponseLostException loseResponse(Next next) throws InterruptedException {
+        try {
+            next.proceed();
+        } catch (ApiException lostToo) {
+            return new ResponseLostException();
+        }
+        return new ResponseLostException();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.kaptan.testcluster.manifest;
+
+import dev.kaptan.client.manifest.CrdEstablishedWaiter;
+import dev.kaptan.client.manifest.ManifestException;
+import dev.kaptan.client.manifest.ManifestObject;
+import dev.kaptan.client.manifest.ManifestParser;
+import dev.kaptan.junit.internal.ManifestText;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Creates or replaces the objects of manifests. */
+public record ManifestApplier(KubernetesClient client) {
+
+    /** The kinds that other objects depend on. */
+    private static final Set<String> FIRST = Set.of("CustomResourceDefinition", "Namespace");
+
+    /**
+     * Applies CRDs and Namespaces, then all other objects in order.
+     *
+     * @param namespace the namespace for objects that specify none
+     * @throws IllegalArgumentException if a file is malformed or the API server rejects an object
+     */
+    public void apply(List<ManifestText> files, String namespace) {
+        try {
+            files.stream()
+                    .flatMap(file -> ManifestParser.parse(file.name(), file.text()).stream())
+                    .sorted(Comparator.comparing(each -> !FIRST.contains(each.object().getKind())))
+                    .forEach(each -> apply(each, namespace));
+        } catch (ManifestException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage());
+        }
+    }
+
+    private void apply(ManifestObject manifest, String namespace) {
+        var object = manifest.object();
+        try {
+            var target = client.resource(object);
+            var placed =
+                    object.getMetadata().getNamespace() == null
+                            ? target.inNamespace(namespace)
+                            : target;
+            placed.fieldValidation(Validation.STRICT).createOr(NonDeletingOperation::update);
+        } catch (KubernetesClientException rejection) {
+            throw manifest.rejected(rejection);
+        }
+        CrdEstablishedWaiter.awaitEstablished(client, object);
+    }
+}

@@ -1,0 +1,158 @@
+package dev.kaptan.testcluster.time;
+
+import dev.kaptan.client.workqueue.DelayScheduler;
+
+import org.slf4j.LoggerFactory;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The system clock plus the offset that the test has added. Timers follow this clock, so {@link
+ * #advance} immediately fires those that become due.
+ */
+public final class AdvanceableClock extends Clock implements DelayScheduler, AutoCloseable {
+    /** The maximum timer delay. It means "never" but cannot overflow an Instant. */
+    private static final Duration MAX_DELAY = Duration.ofDays(365_000);
+
+    /** The longest delay of a timer that counts as unfinished work, such as a retry or a batch. */
+    private static final Duration SHORT_DELAY = Duration.ofSeconds(1);
+
+    private record Timer(Instant due, long order, boolean isShort, Runnable task) {}
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private final PriorityQueue<Timer> timers =
+            new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparingLong(Timer::order));
+    private final Thread thread;
+    private volatile Duration offset = Duration.ZERO;
+    private long order;
+    private boolean firing;
+
+    /** Starts the timer thread. */
+    public AdvanceableClock() {
+        thread = Thread.ofPlatform().daemon().name("kaptan-timers").start(this::run);
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.now().plus(offset);
+    }
+
+    /**
+     * Advances the clock.
+     *
+     * @throws IllegalArgumentException if the duration is negative or exceeds 1,000 years
+     */
+    public void advance(Duration by) {
+        if (by.isNegative() || by.compareTo(MAX_DELAY) > 0) {
+            throw new IllegalArgumentException(
+                    "the clock advances by 0 to 1,000 years, not by " + by);
+        }
+        lock.lock();
+        try {
+            offset = offset.plus(by);
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        var bounded = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
+        lock.lock();
+        try {
+            timers.add(
+                    new Timer(
+                            instant().plus(bounded),
+                            order++,
+                            delay.compareTo(SHORT_DELAY) <= 0,
+                            task));
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether no timer is due, running or was set for a second or less. */
+    public boolean isIdle() {
+        lock.lock();
+        try {
+            var now = instant();
+            return !firing
+                    && timers.stream().allMatch(each -> !each.isShort && each.due.isAfter(now));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                fire(next());
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void fire(Timer timer) {
+        try {
+            timer.task.run();
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(AdvanceableClock.class).warn("a timer task failed", e);
+        }
+    }
+
+    private Timer next() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            firing = false;
+            while (true) {
+                var first = timers.peek();
+                if (first == null) {
+                    changed.await();
+                } else if (first.due.isAfter(instant())) {
+                    changed.awaitNanos(nanosUntil(first.due));
+                } else {
+                    firing = true;
+                    return timers.remove();
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the nanoseconds until the due time, capped at one day to avoid overflow. */
+    private long nanosUntil(Instant due) {
+        var left = Duration.between(instant(), due);
+        return (left.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : left).toNanos();
+    }
+
+    @Override
+    public ZoneId getZone() {
+        return ZoneOffset.UTC;
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+        InstantSource source = this::instant;
+        return source.withZone(zone);
+    }
+
+    /** Stops the timer thread. Pending timers never run. */
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

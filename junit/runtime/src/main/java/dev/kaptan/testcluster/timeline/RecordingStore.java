@@ -1,0 +1,115 @@
+package dev.kaptan.testcluster.timeline;
+
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Adds every write of a store to a timeline, with the author of the current request. */
+public final class RecordingStore implements KeyValueStore {
+
+    /** Objects that change all the time, and the API server's own bookkeeping. */
+    private static final Pattern UNRECORDED =
+            Pattern.compile("/registry/(events|leases|masterleases|ranges|ipaddresses)/.*");
+
+    private final KeyValueStore store;
+    private final Timeline timeline;
+    private final ThreadLocal<Author> currentAuthor = new ThreadLocal<>();
+    private volatile boolean recording;
+
+    public RecordingStore(KeyValueStore store, Timeline timeline) {
+        this.store = store;
+        this.timeline = timeline;
+    }
+
+    /** Starts to record. Earlier writes are the API server's bootstrap objects. */
+    public void startRecording() {
+        recording = true;
+    }
+
+    /** Runs an action, and attributes its writes on this thread to an author. */
+    public <T> T as(Author author, Supplier<T> action) {
+        currentAuthor.set(author);
+        try {
+            return action.get();
+        } finally {
+            currentAuthor.remove();
+        }
+    }
+
+    /** Returns the current objects of all kinds. */
+    public Stream<ObjectNode> objects() {
+        return store.list("/registry/", null, 0, 0).entries().stream()
+                .filter(entry -> entry.value().length > 0 && entry.value()[0] == '{')
+                .map(entry -> Json.parseObject(entry.value()));
+    }
+
+    @Override
+    public WriteOutcome put(String key, byte[] value, long expectedModRevision) {
+        return record(key, value, () -> store.put(key, value, expectedModRevision));
+    }
+
+    @Override
+    public WriteOutcome delete(String key, long expectedModRevision) {
+        return record(key, null, () -> store.delete(key, expectedModRevision));
+    }
+
+    private synchronized WriteOutcome record(
+            String key, byte @Nullable [] after, Supplier<WriteOutcome> write) {
+        if (!recording || UNRECORDED.matcher(key).matches()) {
+            return write.get();
+        }
+        var before = store.get(key);
+        var outcome = write.get();
+        if (outcome instanceof WriteOutcome.Done) {
+            var author =
+                    Objects.requireNonNullElseGet(
+                            currentAuthor.get(), () -> new Author("apiserver", true, "write"));
+            timeline.write(author, key, before == null ? null : before.value(), after);
+        }
+        return outcome;
+    }
+
+    @Override
+    public WriteOutcome putExpiring(
+            String key, byte[] value, long expectedModRevision, long ttlSeconds) {
+        return store.putExpiring(key, value, expectedModRevision, ttlSeconds);
+    }
+
+    @Override
+    public @Nullable Entry get(String key) {
+        return store.get(key);
+    }
+
+    @Override
+    public RangeResult list(String prefix, @Nullable String startAfter, int limit, long revision) {
+        return store.list(prefix, startAfter, limit, revision);
+    }
+
+    @Override
+    public long currentRevision() {
+        return store.currentRevision();
+    }
+
+    @Override
+    public AutoCloseable watch(String prefix, long startRevision, Listener listener) {
+        return store.watch(prefix, startRevision, listener);
+    }
+
+    @Override
+    public void requestProgress() {
+        store.requestProgress();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

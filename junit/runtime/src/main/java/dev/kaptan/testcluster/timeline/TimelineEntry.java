@@ -1,0 +1,64 @@
+package dev.kaptan.testcluster.timeline;
+
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** One thing that happened in a cluster. */
+public sealed interface TimelineEntry {
+
+    Instant time();
+
+    /** A rejected write or an injected fault. */
+    record Note(Instant time, String client, String text) implements TimelineEntry {}
+
+    /**
+     * A change to a stored object.
+     *
+     * @param before null for a creation
+     * @param after null for a deletion
+     */
+    @SuppressWarnings("ArrayRecordComponent") // shared with the store and never compared
+    record Write(
+            Instant time,
+            Author author,
+            String key,
+            byte @Nullable [] before,
+            byte @Nullable [] after)
+            implements TimelineEntry {
+
+        /** Returns the newest state of the object. */
+        public ObjectNode object() {
+            return Json.parseObject(Objects.requireNonNull(after == null ? before : after));
+        }
+
+        /** Returns the changed fields by path. A deletion has none. */
+        public SortedMap<String, FieldChange> changes() {
+            var changes = new TreeMap<String, FieldChange>();
+            if (after != null) {
+                var old =
+                        before == null
+                                ? Map.<String, String>of()
+                                : ObjectFields.of(Json.parseObject(before));
+                var now = ObjectFields.of(Json.parseObject(after));
+                Stream.concat(old.keySet().stream(), now.keySet().stream())
+                        .filter(path -> !Objects.equals(old.get(path), now.get(path)))
+                        .forEach(path ->
+                                changes.put(path, new FieldChange(old.get(path), now.get(path))));
+            }
+            return changes;
+        }
+    }
+
+    /** A field's values as JSON; null if it is absent. */
+    record FieldChange(@Nullable String before, @Nullable String after) {}
+}

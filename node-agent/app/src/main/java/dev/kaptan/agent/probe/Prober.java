@@ -1,0 +1,25 @@
+package dev.kaptan.agent.probe;
+
+import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.plan.ProbeResults;
+
+import io.fabric8.kubernetes.api.model.Pod;
+
+import java.util.Map;
+
+/** Provides the startup, liveness and readiness results of running containers. */
+public interface Prober {
+
+    /**
+     * Probes a Pod's running containers from now on, and no others.
+     *
+     * @param address the Pod IP
+     */
+    void syncWorkers(Pod pod, ObservedPod observed, String address);
+
+    /** Returns the probe results of a Pod's running containers, by container ID. */
+    Map<String, ProbeResults> health(ObservedPod observed);
+
+    /** Stops all probes of a terminating Pod. */
+    void stop(String uid);
+}

@@ -1,0 +1,121 @@
+package dev.kaptan.agent.simulated;
+
+import dev.kaptan.agent.admission.PredicateAdmitHandler.NodeSource;
+import dev.kaptan.agent.node.NodeSettings;
+import dev.kaptan.agent.node.SimulatedNodeReporter;
+import dev.kaptan.client.cache.CacheIndex;
+import dev.kaptan.client.cache.Store;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+
+/** One simulated node. Its kubelet is created for its first Pod, so an empty node costs little. */
+final class SimulatedNode implements NodeSource {
+
+    static final String ADDRESS = "127.0.0.1";
+    static final String PODS_BY_UID = "uid";
+
+    private static final int KUBELET_PORT = 10250;
+    private static final int MAX_PODS = 110;
+
+    private final String name;
+    private final String podCidr;
+    private final SimulationContext context;
+    private final Store<Node> nodes;
+    private final Store<Pod> pods;
+    private final SimulatedNodeReporter reporter;
+    private @Nullable SimulatedKubelet kubelet;
+    private boolean connected = true;
+
+    SimulatedNode(
+            String name,
+            Map<String, String> labels,
+            String podCidr,
+            Store<Node> nodes,
+            Store<Pod> pods,
+            SimulationContext context) {
+        this.name = name;
+        this.podCidr = podCidr;
+        this.nodes = nodes;
+        this.pods = pods;
+        this.context = context;
+        var settings = new NodeSettings(name, ADDRESS, ADDRESS, KUBELET_PORT, labels, MAX_PODS, 1);
+        reporter =
+                new SimulatedNodeReporter(
+                        context.client(), settings, ContainerSimulator.NODE, context.clock());
+    }
+
+    void register(boolean withPodCidr) {
+        reporter.register(withPodCidr ? podCidr : null);
+    }
+
+    void sendHeartbeat() {
+        var node = cached();
+        if (node != null) {
+            reporter.sendHeartbeat(node);
+        }
+    }
+
+    /** Returns the kubelet, or null if no Pod was ever bound to this node. */
+    synchronized @Nullable SimulatedKubelet existingKubelet() {
+        return kubelet;
+    }
+
+    synchronized SimulatedKubelet kubelet() {
+        if (kubelet == null) {
+            kubelet = new SimulatedKubelet(name, podCidr, this, this::pod, this::pods, context);
+            if (connected) {
+                kubelet.start();
+            }
+        }
+        return kubelet;
+    }
+
+    private @Nullable Pod pod(String uid) {
+        var found = pods.byIndex(PODS_BY_UID, uid);
+        return found.isEmpty() ? null : SimulatedPodRewriter.of(found.getFirst());
+    }
+
+    private List<Pod> pods() {
+        return pods.byIndex(CacheIndex.NODE, name);
+    }
+
+    void lose() {
+        stop();
+        reporter.reportUnreachable();
+    }
+
+    void recover() {
+        reporter.reportReady();
+        synchronized (this) {
+            if (!connected && kubelet != null) {
+                kubelet.start();
+            }
+            connected = true;
+        }
+    }
+
+    synchronized void stop() {
+        connected = false;
+        if (kubelet != null) {
+            kubelet.stop();
+        }
+    }
+
+    /** Reads the Node from the API server until the informer has it, so that no Pod must wait. */
+    @Override
+    public @Nullable Node cached() {
+        var node = nodes.get(null, name);
+        return node == null ? current() : node;
+    }
+
+    @Override
+    public @Nullable Node current() {
+        return context.client().nodes().withName(name).get();
+    }
+}

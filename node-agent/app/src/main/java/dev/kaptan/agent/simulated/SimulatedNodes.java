@@ -1,0 +1,178 @@
+package dev.kaptan.agent.simulated;
+
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.client.cache.CacheIndex;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.cache.WatchedResource;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** Up to 1,024 simulated nodes that share one client and its informers. Thread-safe. */
+public final class SimulatedNodes implements AutoCloseable {
+
+    /** The range from which each node takes a /24 for its Pods. */
+    public static final String POD_RANGE = "10.244.0.0/14";
+
+    private static final int MAX_NODES = 1024;
+
+    /** The resources that a Pod may have to wait for. */
+    private static final List<String> REFERENCED =
+            List.of("configmaps", "secrets", "persistentvolumeclaims");
+
+    private final SharedInformers informers;
+    private final Store<Pod> pods;
+    private final Map<String, SimulatedNode> nodes = new LinkedHashMap<>();
+
+    /**
+     * Creates the nodes without any request. The caller starts the informers.
+     *
+     * @param labels labels of every Node, in addition to the well-known ones
+     * @throws IllegalArgumentException if there are more than 1,024 names
+     */
+    public SimulatedNodes(
+            List<String> names,
+            Map<String, String> labels,
+            SharedInformers informers,
+            SimulationContext context) {
+        if (names.size() > MAX_NODES) {
+            throw new IllegalArgumentException(
+                    "at most 1024 nodes can be simulated, not " + names.size());
+        }
+        this.informers = informers;
+        pods =
+                informers
+                        .of(Pod.class)
+                        .index(CacheIndex.podsByNode())
+                        .index(
+                                new CacheIndex<>(
+                                        SimulatedNode.PODS_BY_UID,
+                                        pod -> List.of(PodAccessors.uid(pod))))
+                        .store();
+        var objects = informers.of(Node.class).store();
+        for (var name : names) {
+            var podCidr = "10." + (244 + nodes.size() / 256) + "." + nodes.size() % 256 + ".0/24";
+            nodes.put(name, new SimulatedNode(name, labels, podCidr, objects, pods, context));
+        }
+    }
+
+    /**
+     * Creates the Node objects.
+     *
+     * @param withPodCidrs whether to set {@code spec.podCIDR}, which requires that the cluster's
+     *     Pod CIDR is {@link #POD_RANGE}
+     */
+    public void register(boolean withPodCidrs) {
+        nodes.values().forEach(node -> node.register(withPodCidrs));
+    }
+
+    /** Runs the Pods that are bound to the nodes, from now on. */
+    public void runPods() {
+        informers.of(Pod.class).handle(InformerEventHandler.onAny(this::onPodChange));
+        for (var resource : REFERENCED) {
+            informers
+                    .of(WatchedResource.metadata("v1", resource))
+                    .handle(InformerEventHandler.onAny(this::retryPendingPods));
+        }
+    }
+
+    private void onPodChange(Pod pod) {
+        var node = nodes.get(pod.getSpec().getNodeName());
+        if (node != null) {
+            node.kubelet().wake(PodAccessors.uid(pod));
+        }
+    }
+
+    /** Retries at once. A kubelet would wait for its backoff, which only slows a test down. */
+    private void retryPendingPods(HasMetadata referenced) {
+        for (var pod : pods.inNamespace(referenced.getMetadata().getNamespace())) {
+            var kubelet = kubeletOf(pod);
+            if (kubelet != null && "Pending".equals(pod.getStatus().getPhase())) {
+                kubelet.retryConfigErrors(PodAccessors.uid(pod));
+            }
+        }
+    }
+
+    /** Returns the kubelet that runs a Pod, or null if there is none. */
+    public @Nullable SimulatedKubelet kubeletOf(Pod pod) {
+        var node = nodes.get(pod.getSpec().getNodeName());
+        return node == null ? null : node.existingKubelet();
+    }
+
+    /** Returns a Pod from the informer cache, or null. */
+    public @Nullable Pod pod(String namespace, String name) {
+        return pods.get(namespace, name);
+    }
+
+    /** Renews the Lease of every node. Without heartbeats, the node controller evicts the Pods. */
+    public void sendHeartbeats() {
+        nodes.values().forEach(SimulatedNode::sendHeartbeat);
+    }
+
+    /** Syncs all Pods. Call this after the clock has jumped or the script has changed. */
+    public void resync() {
+        kubelets().forEach(SimulatedKubelet::resync);
+    }
+
+    /** Makes the running containers that match print a behavior's lines and exit as it says. */
+    public void applyToRunning(
+            BiPredicate<Pod, PodContainer> selector, SimulatedBehavior behavior) {
+        kubelets().forEach(kubelet -> kubelet.apply(selector, behavior));
+    }
+
+    /** Returns whether every Pod worker is waiting for a change or for a future time. */
+    public boolean isIdle() {
+        return kubelets().allMatch(SimulatedKubelet::isIdle);
+    }
+
+    private Stream<SimulatedKubelet> kubelets() {
+        return nodes.values().stream().map(SimulatedNode::existingKubelet).filter(Objects::nonNull);
+    }
+
+    /**
+     * Disconnects a node, so that it neither reports status nor terminates Pods.
+     *
+     * @throws IllegalArgumentException if there is no such node
+     */
+    public void lose(String name) {
+        node(name).lose();
+    }
+
+    /**
+     * Reconnects a lost node, which then syncs its Pods.
+     *
+     * @throws IllegalArgumentException if there is no such node
+     */
+    public void recover(String name) {
+        node(name).recover();
+    }
+
+    private SimulatedNode node(String name) {
+        var node = nodes.get(name);
+        if (node == null) {
+            throw new IllegalArgumentException(
+                    "there is no node '" + name + "'; the nodes are " + nodes.keySet());
+        }
+        return node;
+    }
+
+    /** Stops all Pod workers. The Node objects remain. */
+    @Override
+    public void close() {
+        nodes.values().forEach(SimulatedNode::stop);
+    }
+}

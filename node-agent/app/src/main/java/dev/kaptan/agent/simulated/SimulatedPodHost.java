@@ -1,0 +1,151 @@
+package dev.kaptan.agent.simulated;
+
+import dev.kaptan.agent.api.ApiConfigMapAndSecretSource;
+import dev.kaptan.agent.api.ApiPersistentVolumeReader;
+import dev.kaptan.agent.api.DraApiClient;
+import dev.kaptan.agent.device.DraApi;
+import dev.kaptan.agent.device.ResourceClaimValidator;
+import dev.kaptan.agent.image.ImageName;
+import dev.kaptan.agent.image.ImagePullException;
+import dev.kaptan.agent.reference.PodAddresses;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.volume.VolumeReferenceChecker;
+import dev.kaptan.agent.worker.PodHost;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerSpec;
+import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.Mount;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * A host without disk or drivers. A Pod still waits for the ConfigMaps, Secrets and claims that it
+ * refers to. Every image is present unless the script says otherwise.
+ */
+public final class SimulatedPodHost implements PodHost {
+
+    /** The user of every image. It is not root, so that {@code runAsNonRoot} is satisfied. */
+    private static final String IMAGE_USER = "65532";
+
+    private final ContainerRuntime runtime;
+    private final PodScript script;
+    private final VolumeReferenceChecker volumes;
+    private final DraApi claims;
+
+    /** The Pods whose volumes are set up. Later changes to their sources do not stop them. */
+    private final Set<String> prepared = ConcurrentHashMap.newKeySet();
+
+    public SimulatedPodHost(
+            String node, KubernetesClient client, ContainerRuntime runtime, PodScript script) {
+        this.runtime = runtime;
+        this.script = script;
+        volumes =
+                new VolumeReferenceChecker(
+                        new ApiConfigMapAndSecretSource(client),
+                        new ApiPersistentVolumeReader(client));
+        claims = new DraApiClient(client, node);
+    }
+
+    @Override
+    public List<String> prepareVolumes(Pod pod, PodAddresses addresses) {
+        if (!prepared.contains(PodAccessors.uid(pod))) {
+            volumes.check(pod);
+            prepared.add(PodAccessors.uid(pod));
+        }
+        return List.of();
+    }
+
+    @Override
+    public void prepareDevices(Pod pod) throws IOException {
+        ResourceClaimValidator.requireUsable(pod, claims);
+    }
+
+    @Override
+    public Image ensureImage(Pod pod, PodContainer container, BiConsumer<String, String> events) {
+        var reference = container.image();
+        new ImageName(reference).requireValid();
+        var failure = script.of(pod, container).pullFailure();
+        if (failure != null) {
+            events.accept("Pulling", "Pulling image \"%s\"".formatted(reference));
+            throw ImagePullException.of("ErrImagePull", failure);
+        }
+        var image = runtime.pullImage(reference, null);
+        events.accept(
+                "Pulled", "Container image \"%s\" already present on machine".formatted(reference));
+        return new Image(
+                image.id(), image.tags(), image.digests(), image.sizeBytes(), IMAGE_USER, null);
+    }
+
+    @Override
+    public boolean owns(String uid) {
+        return true;
+    }
+
+    @Override
+    public Set<String> uids() {
+        return Set.copyOf(prepared);
+    }
+
+    @Override
+    public void remove(String uid) {
+        prepared.remove(uid);
+    }
+
+    @Override
+    public boolean volumesNeedRefresh(Pod pod) {
+        return false;
+    }
+
+    @Override
+    public List<String> refreshVolumes(Pod pod, PodAddresses addresses) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> volumeSourceVersions(Pod pod) {
+        return List.of();
+    }
+
+    @Override
+    public void releaseVolumes(String uid) {}
+
+    @Override
+    public void releaseDevices(String uid) {}
+
+    @Override
+    public void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events) {}
+
+    @Override
+    public List<String> writeManagedFiles(Pod pod, @Nullable String ip) {
+        return List.of();
+    }
+
+    @Override
+    public List<Mount> mounts(
+            Pod pod, PodContainer container, int attempt, Map<String, String> env) {
+        return List.of();
+    }
+
+    @Override
+    public ContainerSpec addDevices(ContainerSpec spec, Pod pod, PodContainer container) {
+        return spec;
+    }
+
+    @Override
+    public String terminationMessage(Container container) {
+        return "";
+    }
+}

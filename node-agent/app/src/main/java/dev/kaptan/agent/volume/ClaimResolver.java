@@ -1,0 +1,67 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.volume.PodVolumeClaims;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+
+import java.util.Objects;
+
+/**
+ * Finds the claim of a Pod's volume and the PersistentVolume that is bound to it. Both methods
+ * throw {@link PodConfigException} if the Pod cannot use them.
+ */
+record ClaimResolver(PersistentVolumeReader claims) {
+
+    PersistentVolume volume(PersistentVolumeClaim claim) {
+        var meta = claim.getMetadata();
+        var name = claim.getSpec().getVolumeName();
+        if (name == null
+                || name.isEmpty()
+                || claim.getStatus() == null
+                || !"Bound".equals(claim.getStatus().getPhase())) {
+            throw PodConfigException.of(
+                    "error processing PVC %s/%s: PVC is not bound"
+                            .formatted(meta.getNamespace(), meta.getName()));
+        }
+        var volume = claims.volume(name);
+        if (volume == null) {
+            throw PodConfigException.notFound("persistentvolume", name);
+        }
+        var holder = volume.getSpec().getClaimRef();
+        if (holder == null || !Objects.equals(holder.getUid(), meta.getUid())) {
+            throw PodConfigException.of(
+                    "PV %s is bound to a different claim than %s/%s"
+                            .formatted(name, meta.getNamespace(), meta.getName()));
+        }
+        return volume;
+    }
+
+    PersistentVolumeClaim claim(Pod user, Volume volume) {
+        var pod = user.getMetadata();
+        var name = Objects.requireNonNull(PodVolumeClaims.name(user, volume));
+        var claim = claims.claim(pod.getNamespace(), name);
+        if (claim == null) {
+            throw PodConfigException.notFound("persistentvolumeclaim", name);
+        }
+        if (OwnerReferences.isTerminating(claim)) {
+            throw PodConfigException.of(
+                    "can't start pod because PVC %s/%s is being deleted"
+                            .formatted(pod.getNamespace(), name));
+        }
+        if (volume.getEphemeral() != null
+                && claim.getMetadata().getOwnerReferences().stream()
+                        .noneMatch(owner -> pod.getUid().equals(owner.getUid()))) {
+            throw PodConfigException.of(
+                    "PVC %s/%s was not created for pod %s/%s (pod is not owner)"
+                            .formatted(
+                                    pod.getNamespace(), name, pod.getNamespace(), pod.getName()));
+        }
+        return claim;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kaptan.agent.volume;
+
+import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
+import dev.kaptan.agent.reference.PersistentVolumeReader;
+import dev.kaptan.agent.reference.PodConfigException;
+import dev.kaptan.agent.volume.ConfigMapAndSecretProjector.KeySelection;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+
+/** Checks that the objects behind a Pod's volumes exist, without setting the volumes up. */
+public record VolumeReferenceChecker(
+        ConfigMapAndSecretSource configSource, PersistentVolumeReader claims) {
+
+    /**
+     * Admission adds this ConfigMap to every Pod, but a cluster without TLS does not publish it.
+     */
+    private static final String ROOT_CA = "kube-root-ca.crt";
+
+    /**
+     * Checks all volumes of a Pod.
+     *
+     * @throws VolumeException with the message that setting the volume up would give
+     */
+    public void check(Pod pod) {
+        for (var volume : pod.getSpec().getVolumes()) {
+            try {
+                check(pod, volume);
+            } catch (PodConfigException e) {
+                throw VolumeException.setUp(volume.getName(), e);
+            }
+        }
+    }
+
+    private void check(Pod pod, Volume volume) {
+        var sources =
+                new ConfigMapAndSecretProjector(configSource, pod.getMetadata().getNamespace());
+        var map = volume.getConfigMap();
+        var secret = volume.getSecret();
+        if (map != null && !ROOT_CA.equals(map.getName())) {
+            sources.configMap(
+                    new KeySelection(map.getName(), map.getItems(), map.getOptional(), 0));
+        } else if (secret != null) {
+            sources.secret(
+                    new KeySelection(
+                            secret.getSecretName(), secret.getItems(), secret.getOptional(), 0));
+        } else if (volume.getProjected() != null) {
+            volume.getProjected().getSources().forEach(each -> check(sources, each));
+        } else if (volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null) {
+            var resolver = new ClaimResolver(claims);
+            resolver.volume(resolver.claim(pod, volume));
+        }
+    }
+
+    private static void check(ConfigMapAndSecretProjector sources, VolumeProjection projection) {
+        var map = projection.getConfigMap();
+        var secret = projection.getSecret();
+        if (map != null && !ROOT_CA.equals(map.getName())) {
+            sources.configMap(
+                    new KeySelection(map.getName(), map.getItems(), map.getOptional(), 0));
+        } else if (secret != null) {
+            sources.secret(
+                    new KeySelection(secret.getName(), secret.getItems(), secret.getOptional(), 0));
+        }
+    }
+}

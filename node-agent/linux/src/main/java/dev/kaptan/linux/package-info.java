@@ -1,0 +1,8 @@
+/**
+ * The Linux system calls that the JDK has no API for. They use the Foreign Function API of Java 22,
+ * so they are kept apart from the node agent's Pod logic, which also runs on Java 21.
+ */
+@NullMarked
+package dev.kaptan.linux;
+
+import org.jspecify.annotations.NullMarked;
