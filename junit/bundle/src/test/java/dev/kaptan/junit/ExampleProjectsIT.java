@@ -1,0 +1,122 @@
+package dev.kaptan.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Builds the projects in junit/examples against the installed kaptan-junit, as their users do. */
+class ExampleProjectsIT {
+
+    private static final Path EXAMPLES = Path.of("../examples");
+
+    @TempDir private Path project;
+
+    @ParameterizedTest(name = "{0} on Java {1} {3}")
+    @CsvSource({
+        "java-operator-sdk, 21, 10,",
+        "spring-cloud-kubernetes, 25, 2,",
+        "quarkus, 21, 1,",
+        "fabric8-6, 21, 2,",
+        "official-client, 25, 2,",
+        "official-client, 21, 2, -Dclient.version=27.0.0"
+    })
+    void itsTestsPass(String name, int java, int tests, String option) throws Exception {
+        PathUtils.copyDirectory(EXAMPLES.resolve(name), project);
+        assertThat(mavenTest(java, option))
+                .contains(
+                        "Tests run: %d, Failures: 0, Errors: 0, Skipped: 0\n".formatted(tests),
+                        "BUILD SUCCESS");
+    }
+
+    /**
+     * Makes the change that the tutorial asks for, and compares the failure with the one that it
+     * shows.
+     */
+    @Test
+    void theTutorialFindsItsBug() throws Exception {
+        PathUtils.copyDirectory(EXAMPLES.resolve("java-operator-sdk"), project);
+        var tutorial = Files.readString(Path.of("../../docs/tutorials/find-a-bug.md"));
+        assertThat(blocks(tutorial, "java").getFirst())
+                .isEqualToIgnoringWhitespace(
+                        Files.readString(
+                                        project.resolve(
+                                                "src/test/java/com/example/GreetingExplorationTest.java"))
+                                .replaceAll("(?m)^(package|import) .*", ""));
+        var reconciler = project.resolve("src/main/java/com/example/GreetingReconciler.java");
+        var change = blocks(tutorial, "diff").getFirst().lines().toList();
+        Files.writeString(
+                reconciler,
+                Files.readString(reconciler).replace(side(change, "-"), side(change, "+")));
+        assertThat(mavenTest(25, "-Dtest=GreetingExplorationTest"))
+                .contains(blocks(tutorial, "text").getFirst());
+    }
+
+    private static List<String> blocks(String markdown, String language) {
+        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(markdown)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private static String side(List<String> diff, String sign) {
+        return diff.stream()
+                .filter(line -> line.startsWith(sign))
+                .map(line -> line.substring(1).strip())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String mavenTest(int java, String option) throws Exception {
+        var home =
+                java == 25
+                        ? Path.of(System.getProperty("java.home"))
+                        : OlderJavaTest.javaHome(Integer.toString(java));
+        assumeThat(home.resolve("bin/java")).as("Java " + java + " is installed").isExecutable();
+        var output = project.resolve("output");
+        var maven =
+                new ProcessBuilder(
+                                System.getProperty("maven.home") + "/bin/mvn",
+                                "-B",
+                                "-ntp",
+                                "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
+                                "-Djvm=" + home.resolve("bin/java"),
+                                "test")
+                        .directory(project.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        if (option != null) {
+            maven.command().add(option);
+        }
+        maven.environment()
+                .putAll(
+                        Map.of(
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "JAVA_TOOL_OPTIONS",
+                                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+        maven.environment()
+                .keySet()
+                .removeAll(List.of("MAVEN_OPTS", "MAVEN_PROJECTBASEDIR", "MAVEN_CMD_LINE_ARGS"));
+        var process = maven.start();
+        try {
+            assertThat(process.waitFor(10, TimeUnit.MINUTES)).as("ends: %s", output).isTrue();
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+        return Files.readString(output);
+    }
+}
