@@ -54,6 +54,27 @@
       <artifactId>kaptan-node-agent</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-junit-runtime</artifactId>
+    </dependency>
+    <!-- Starts the programs of kaptan envtest. -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kube-api-test</artifactId>
+      <version>7.6.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

@@ -58,6 +58,7 @@ public final class KaptanCommand implements Runnable {
                     AuditCommand.class,
                     CheckCommand.class,
                     SecretsCommand.class,
+                    EnvtestCommand.class,
                     CompletionCommand.class,
                     VersionCommand.class,
                     HelpCommand.class,

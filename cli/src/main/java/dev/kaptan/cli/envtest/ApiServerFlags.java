@@ -1,0 +1,172 @@
+package dev.kaptan.cli.envtest;
+
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.gateway.tls.PemFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.RSAPublicKeySpec;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The flags of kube-apiserver that the envtest server understands. */
+final class ApiServerFlags {
+
+    private static final Set<String> MODES = Set.of("RBAC", "Node", "AlwaysAllow");
+
+    @Option(names = "--bind-address")
+    String bindAddress = "127.0.0.1";
+
+    @Option(names = "--secure-port")
+    int securePort = 6443;
+
+    @Option(names = "--anonymous-auth", arity = "0..1")
+    boolean anonymous = true;
+
+    @Option(names = "--cert-dir")
+    private Path certificates = Path.of("");
+
+    @Option(names = "--tls-cert-file")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-private-key-file")
+    private @Nullable Path key;
+
+    @Option(names = "--client-ca-file")
+    private @Nullable Path clientCa;
+
+    @Option(names = "--authorization-mode", split = ",")
+    private List<String> modes = List.of("RBAC");
+
+    @Option(names = "--service-cluster-ip-range")
+    private String serviceCidr = "10.0.0.0/24";
+
+    @Option(names = "--enable-admission-plugins", split = ",")
+    private Set<String> enabledPlugins = Set.of();
+
+    @Option(names = "--disable-admission-plugins", split = ",")
+    private Set<String> disabledPlugins = Set.of();
+
+    @Option(names = "--service-account-issuer", required = true)
+    private List<String> issuers = List.of();
+
+    @Option(names = "--service-account-signing-key-file", required = true)
+    private Path signingKey = Path.of("");
+
+    @Option(names = "--service-account-key-file", required = true)
+    private List<Path> verificationKeys = List.of();
+
+    /** Flags that every caller passes and that need no action here. */
+    @Option(
+            names = {"--etcd-servers", "--allow-privileged", "--advertise-address"},
+            arity = "0..1")
+    private List<String> withoutEffect = List.of();
+
+    @Unmatched List<String> unsupported = new ArrayList<>();
+
+    /**
+     * @throws IllegalArgumentException if a flag is missing or invalid
+     */
+    static ApiServerFlags parse(String... arguments) {
+        var flags = new ApiServerFlags();
+        try {
+            new CommandLine(flags)
+                    .setOverwrittenOptionsAllowed(true)
+                    .setExpandAtFiles(false)
+                    .parseArgs(arguments);
+        } catch (CommandLine.ParameterException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage(), invalid);
+        }
+        if (!MODES.containsAll(flags.modes)) {
+            throw new IllegalArgumentException(
+                    "--authorization-mode supports only RBAC, Node and AlwaysAllow, not "
+                            + flags.modes);
+        }
+        return flags;
+    }
+
+    InMemoryServerSettings settings(Clock clock) {
+        var admission =
+                new AdmissionConfig(
+                        enabledPlugins, disabledPlugins, List.of(), PodSecurityConfig.PRIVILEGED);
+        var signing = PemFiles.privateKey(signingKey);
+        var keys = new ServiceAccountKeys(signing, publicKey(signing), issuers.getFirst());
+        return new InMemoryServerSettings(
+                clock, securePort, !modes.contains("AlwaysAllow"), serviceCidr, admission, keys);
+    }
+
+    /** kube-api-test passes its RSA private key as the key file, and envtest a certificate. */
+    private PublicKey publicKey(PrivateKey signing) {
+        var file = verificationKeys.getFirst();
+        try {
+            if (signing instanceof RSAPrivateCrtKey rsa) {
+                return KeyFactory.getInstance("RSA")
+                        .generatePublic(
+                                new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
+            }
+            return Files.readString(file).contains("BEGIN CERTIFICATE")
+                    ? PemFiles.certificates(file).getFirst().getPublicKey()
+                    : PemFiles.publicKey(file);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException("cannot read the public key in " + file, e);
+        }
+    }
+
+    /** Returns the serving certificate, and trust in the client CA only. */
+    SSLContext tls() throws GeneralSecurityException, IOException {
+        var chain =
+                PemFiles.certificates(
+                        Objects.requireNonNullElse(
+                                certificate, certificates.resolve("apiserver.crt")));
+        var identity = emptyStore();
+        identity.setKeyEntry(
+                "apiserver",
+                PemFiles.privateKey(
+                        Objects.requireNonNullElse(key, certificates.resolve("apiserver.key"))),
+                new char[0],
+                chain.toArray(X509Certificate[]::new));
+        var keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(identity, new char[0]);
+        var authorities = emptyStore();
+        for (var authority :
+                clientCa == null ? List.<X509Certificate>of() : PemFiles.certificates(clientCa)) {
+            authorities.setCertificateEntry("ca-" + authorities.size(), authority);
+        }
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(authorities);
+        var context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    /** JKS stores a key without the slow key derivation of PKCS12. */
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        var store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+}

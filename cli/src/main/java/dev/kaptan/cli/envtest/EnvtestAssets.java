@@ -1,0 +1,119 @@
+package dev.kaptan.cli.envtest;
+
+import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
+import dev.kaptan.cli.install.Installation;
+import dev.kaptan.cli.install.JvmCommandLineBuilder;
+import dev.kaptan.cli.platform.ShellQuoting;
+import dev.kaptan.runtime.adapter.GoArchitectures;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Writes a folder with the {@code etcd}, {@code kube-apiserver} and {@code kubectl} that envtest
+ * runs.
+ */
+public record EnvtestAssets(Installation installation) {
+
+    private static final List<String> JVM_OPTIONS =
+            List.of(
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-UsePerfData",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Dlogback.configurationFile=logback-quiet.xml");
+
+    private static final String HEADER =
+            "#!/bin/sh\n"
+                + "# Written by kaptan envtest. Run that command again after moving or upgrading"
+                + " Kaptan or Java.\n";
+
+    /**
+     * Writes the programs into {@code k8s/VERSION-OS-ARCH} below a root, the layout of
+     * setup-envtest and kube-api-test, and returns that folder.
+     *
+     * @throws IllegalArgumentException if the folder has programs that Kaptan did not write
+     */
+    public Path write(Path root) throws IOException {
+        var folder =
+                Files.createDirectories(root.toAbsolutePath().resolve("k8s").resolve(folderName()));
+        var scripts =
+                Map.of(
+                        "etcd", javaScript("etcd", EtcdStub.class),
+                        "kube-apiserver", javaScript("kube-apiserver", EnvtestApiServer.class),
+                        "kubectl", kubectlScript());
+        for (var name : scripts.keySet()) {
+            requireOwn(folder.resolve(name));
+        }
+        for (var script : scripts.entrySet()) {
+            var scratch = Files.createTempFile(folder, script.getKey(), ".new");
+            Files.setPosixFilePermissions(
+                    Files.writeString(scratch, script.getValue()),
+                    PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.move(scratch, folder.resolve(script.getKey()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        return folder;
+    }
+
+    private static String folderName() {
+        var version = ServerVersion.GIT_VERSION.replaceAll("^v|\\+.*", "");
+        var os = System.getProperty("os.name").startsWith("Mac") ? "darwin" : "linux";
+        return version
+                + "-"
+                + os
+                + "-"
+                + GoArchitectures.architecture(System.getProperty("os.arch"));
+    }
+
+    private static void requireOwn(Path program) throws IOException {
+        if (!Files.exists(program)) {
+            return;
+        }
+        try (var in = Files.newInputStream(program)) {
+            if (!HEADER.equals(
+                    new String(in.readNBytes(HEADER.length()), StandardCharsets.UTF_8))) {
+                throw new IllegalArgumentException(
+                        program + " was not written by kaptan envtest: choose another --directory");
+            }
+        }
+    }
+
+    /** envtest runs each program with {@code --help} first, which must be quick. */
+    private String javaScript(String name, Class<?> main) {
+        var command = new ArrayList<>(List.of(JvmCommandLineBuilder.java().toString()));
+        command.addAll(JVM_OPTIONS);
+        command.addAll(List.of("-cp", installation.lib() + "/*", main.getName()));
+        return HEADER
+                + """
+                case ${1:-} in -h | --help | --version) echo "%s for tests, served by Kaptan %s"; exit ;; esac
+                exec %s "$@"
+                """
+                        .formatted(
+                                name,
+                                ServerVersion.GIT_VERSION,
+                                command.stream()
+                                        .map(ShellQuoting::alwaysQuote)
+                                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Runs the user's kubectl, and not another such script on the PATH. */
+    private static String kubectlScript() {
+        return HEADER
+                + """
+                IFS=:
+                for directory in $PATH; do
+                    [ ! -x "$directory/kubectl" ] || head -c 99 "$directory/kubectl" | grep -q 'kaptan envtest' || exec "$directory/kubectl" "$@"
+                done
+                echo "kubectl is not installed: see https://kubernetes.io/docs/tasks/tools/" >&2
+                exit 127
+                """;
+    }
+}
