@@ -41,6 +41,10 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-node-network</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-node-agent</artifactId>
+    </dependency>
     <!-- Compared with fabric8's mock server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>

@@ -22,6 +22,8 @@ import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.process.StartupBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
+import dev.kaptan.benchmarks.testing.ExplorationBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
 import picocli.CommandLine;
@@ -56,6 +58,8 @@ import picocli.CommandLine.ScopeType;
             EtcdBenchmark.class,
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
+            ExplorationBenchmark.class,
+            EnvtestStartupBenchmark.class,
             ServiceRulesBenchmark.class,
             ServiceDnsBenchmark.class,
             ServiceTrafficBenchmark.class,

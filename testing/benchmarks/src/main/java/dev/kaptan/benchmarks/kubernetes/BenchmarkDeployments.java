@@ -19,7 +19,7 @@ final class BenchmarkDeployments {
                 "containers":[{"name":"c","image":"busybox:1.36","resources":\
                 {"requests":{"cpu":"100m","memory":"100Mi"}}}]\
                 """
-                        .formatted(SimulatedNodes.LABEL));
+                        .formatted(BenchmarkNodes.LABEL));
     }
 
     /** Returns a Deployment of sleeping containers for real nodes. */

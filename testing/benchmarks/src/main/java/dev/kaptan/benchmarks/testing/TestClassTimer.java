@@ -8,9 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -71,10 +70,8 @@ final class TestClassTimer {
                         summary,
                         new TestExecutionListener() {
                             @Override
-                            public void executionStarted(TestIdentifier started) {
-                                if (started.getSource().orElse(null) instanceof ClassSource) {
-                                    begun = TimeSample.now();
-                                }
+                            public void testPlanExecutionStarted(TestPlan plan) {
+                                begun = TimeSample.now();
                             }
                         });
         if (summary.getSummary().getTestsSucceededCount() != 1) {
