@@ -108,6 +108,17 @@ class WorkloadsTest {
     }
 
     @Test
+    void aNodeIsLostAndRecoveredWhileItsControllerUpdatesIt(
+            Kaptan cluster, KubernetesClient client) {
+        for (int i = 0; i < 20; i++) {
+            cluster.loseNode("node-2");
+            cluster.recoverNode("node-2");
+        }
+        cluster.awaitIdle();
+        assertThat(client.nodes().withName("node-2").isReady()).isTrue();
+    }
+
+    @Test
     @Manifests("simulated.yaml")
     void podsFollowTheirSimulateAnnotation(KubernetesClient client) {
         awaitPod(client, "failing", pod -> pod.getStatus().getPhase().equals("Failed"));

@@ -1,11 +1,12 @@
 package dev.kaptan.agent.node;
 
-import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.runtime.RuntimeInfo;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,33 +61,32 @@ public final class SimulatedNodeReporter {
     }
 
     public void reportReady() {
-        client.nodes()
-                .withName(name)
-                .editStatus(node ->
-                        new NodeBuilder(node)
-                                .editStatus()
-                                .withConditions(
-                                        NodeConditionGenerator.of(
-                                                observed,
-                                                node.getStatus().getConditions(),
-                                                clock.instant()))
-                                .endStatus()
-                                .build());
+        patchConditions(readyConditions());
     }
 
     /** Sets all conditions to Unknown, as the node controller does when heartbeats stop. */
     public void reportUnreachable() {
+        var conditions = readyConditions();
+        for (var condition : conditions) {
+            condition.setStatus("Unknown");
+            condition.setReason("NodeStatusUnknown");
+            condition.setMessage("Kubelet stopped posting node status.");
+        }
+        patchConditions(conditions);
+    }
+
+    private List<NodeCondition> readyConditions() {
+        return NodeConditionGenerator.of(observed, List.of(), clock.instant());
+    }
+
+    /** Sends no resourceVersion, because the node controller updates the Node at the same time. */
+    private void patchConditions(List<NodeCondition> conditions) {
+        var patch =
+                client.getKubernetesSerialization()
+                        .asJson(Map.of("status", Map.of("conditions", conditions)));
         client.nodes()
                 .withName(name)
-                .editStatus(node -> {
-                    var copy = new NodeBuilder(node).build();
-                    for (var condition : copy.getStatus().getConditions()) {
-                        condition.setStatus("Unknown");
-                        condition.setReason("NodeStatusUnknown");
-                        condition.setMessage("Kubelet stopped posting node status.");
-                        condition.setLastTransitionTime(ApiTimestamps.seconds(clock.instant()));
-                    }
-                    return copy;
-                });
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch);
     }
 }
