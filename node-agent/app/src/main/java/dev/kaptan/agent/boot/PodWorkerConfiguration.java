@@ -190,9 +190,15 @@ class PodWorkerConfiguration {
             DraManager devices,
             RuntimeClassResolver classes,
             KubernetesClient client,
+            MeterRegistry registry,
             AgentProperties properties) {
         if (properties.simulated()) {
-            return new SimulatedPodHost(properties.nodeName(), client, runtime, PodScript.NONE);
+            return new SimulatedPodHost(
+                    properties.nodeName(),
+                    client,
+                    runtime,
+                    PodScript.NONE,
+                    new VolumeMountMetrics(registry));
         }
         var recursion = new RecursiveReadOnlyResolver(runtime::info, classes);
         var mounts = new ContainerMountResolver(volumes, directories, files, recursion);

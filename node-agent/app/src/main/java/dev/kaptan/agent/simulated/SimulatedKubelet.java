@@ -51,7 +51,13 @@ public final class SimulatedKubelet {
                 new InMemoryContainerRuntime(
                         context.clock(), this::behavior, ContainerSimulator.NODE);
         runtime.updatePodCidr(podCidr);
-        var host = new SimulatedPodHost(name, context.client(), runtime, context.script());
+        var host =
+                new SimulatedPodHost(
+                        name,
+                        context.client(),
+                        runtime,
+                        context.script(),
+                        (plugin, took, succeeded) -> {});
         cache = new RuntimePodCache(runtime, host::owns, duration -> {});
         factory =
                 new SimulatedPodWorkersFactory(

@@ -10,6 +10,7 @@ import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.volume.VolumeOperationListener;
 import dev.kaptan.agent.volume.VolumeReferenceChecker;
 import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.runtime.Container;
@@ -25,6 +26,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,18 +42,27 @@ public final class SimulatedPodHost implements PodHost {
     /** The user of every image. It is not root, so that {@code runAsNonRoot} is satisfied. */
     private static final String IMAGE_USER = "65532";
 
+    /** The plugin name in metrics. All volumes of a Pod count as one operation. */
+    private static final String VOLUME_PLUGIN = "simulated";
+
     private final ContainerRuntime runtime;
     private final PodScript script;
     private final VolumeReferenceChecker volumes;
+    private final VolumeOperationListener listener;
     private final DraApi claims;
 
     /** The Pods whose volumes are set up. Later changes to their sources do not stop them. */
     private final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
     public SimulatedPodHost(
-            String node, KubernetesClient client, ContainerRuntime runtime, PodScript script) {
+            String node,
+            KubernetesClient client,
+            ContainerRuntime runtime,
+            PodScript script,
+            VolumeOperationListener listener) {
         this.runtime = runtime;
         this.script = script;
+        this.listener = listener;
         volumes =
                 new VolumeReferenceChecker(
                         new ApiConfigMapAndSecretSource(client),
@@ -61,9 +72,17 @@ public final class SimulatedPodHost implements PodHost {
 
     @Override
     public List<String> prepareVolumes(Pod pod, PodAddresses addresses) {
-        if (!prepared.contains(PodAccessors.uid(pod))) {
+        var uid = PodAccessors.uid(pod);
+        if (prepared.contains(uid)) {
+            return List.of();
+        }
+        long start = System.nanoTime();
+        try {
             volumes.check(pod);
-            prepared.add(PodAccessors.uid(pod));
+            prepared.add(uid);
+        } finally {
+            var took = Duration.ofNanos(System.nanoTime() - start);
+            listener.onAttempt(VOLUME_PLUGIN, took, prepared.contains(uid));
         }
         return List.of();
     }
