@@ -199,8 +199,7 @@ final class ExplorationRunner {
         var differences = expected == null ? List.<String>of() : state.differencesFrom(expected);
         if (!differences.isEmpty()) {
             throw new AssertionError(
-                    "The final state differs from that of the run without faults:"
-                            + "\n  "
+                    "The final state differs from that of the run without faults:\n  "
                             + String.join("\n  ", differences));
         }
         return new Outcome(state, run.injectionPoints());
