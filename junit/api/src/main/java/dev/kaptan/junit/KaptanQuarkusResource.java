@@ -49,7 +49,7 @@ public final class KaptanQuarkusResource implements QuarkusTestResourceLifecycle
         for (var location : list("manifests")) {
             started.apply(location, "default");
         }
-        // Quarkus fixes its client properties at build time, and falls back to those of fabric8.
+        // The application's client reads fabric8's system properties, which are set above.
         return Map.of();
     }
 
