@@ -57,6 +57,7 @@
     <module>junit/bundle</module>
     <module>cli</module>
     <module>cli/archive</module>
+    <module>testing/differential</module>
     <module>testing/store-robustness</module>
     <module>testing/benchmarks</module>
     <module>testing/architecture</module>

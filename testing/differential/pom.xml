@@ -1,0 +1,47 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.kaptan</groupId>
+    <artifactId>kaptan</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kaptan-differential</artifactId>
+  <name>Kaptan :: differential</name>
+  <description>Sends the same requests to Kaptan and to upstream's control plane, and compares the results</description>
+
+  <properties>
+    <!-- -Dkaptan.rewrite=golden rewrites the recordings and the generated files. -->
+    <kaptan.rewrite>none</kaptan.rewrite>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-junit-runtime</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <kaptan.rewrite>${kaptan.rewrite}</kaptan.rewrite>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,38 @@
+package dev.kaptan.differential;
+
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.testcluster.TestCluster;
+import dev.kaptan.testcluster.gateway.Caller;
+import dev.kaptan.testcluster.http.HttpListener;
+
+/**
+ * Kaptan's API server in this JVM, on a loopback port, with the same settings as {@link
+ * UpstreamControlPlane}.
+ */
+public final class KaptanControlPlane implements AutoCloseable {
+    private final HttpListener listener = HttpListener.onLoopback();
+    private final TestCluster cluster =
+            new TestCluster(clock -> InMemoryServerSettings.of(clock, listener.port(), true));
+    private final ApiClient client = new ApiClient("http://127.0.0.1:" + listener.port(), "");
+
+    /** Starts the API server without controllers. */
+    public KaptanControlPlane() {
+        var administrator = Caller.administrator("differential", Caller.Role.SETUP);
+        listener.start((path, certificate) -> cluster.route(administrator, path));
+    }
+
+    public TestCluster cluster() {
+        return cluster;
+    }
+
+    public ApiClient client() {
+        return client;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        listener.close();
+        cluster.close();
+    }
+}

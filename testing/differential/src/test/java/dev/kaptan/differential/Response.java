@@ -1,0 +1,46 @@
+package dev.kaptan.differential;
+
+import dev.kaptan.api.model.json.Json;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/**
+ * An API server's response.
+ *
+ * @param warnings the values of the {@code Warning} headers
+ * @param body the JSON body, or a string node if the body is not JSON
+ */
+public record Response(int code, List<String> warnings, JsonNode body) {
+    public boolean isSuccess() {
+        return code / 100 == 2;
+    }
+
+    /** Returns the body of a request that had to succeed. */
+    public ObjectNode orThrow() {
+        if (!isSuccess()) {
+            throw new AssertionError(code + " " + body);
+        }
+        return (ObjectNode) body;
+    }
+
+    /**
+     * Returns what is compared: the code, the warnings in any order, and the object of a success.
+     * Of a failure, it has the reason and the type and field of each cause, but no message.
+     */
+    public ObjectNode outcome() {
+        var outcome = Json.object().put("code", code);
+        warnings.forEach(warning -> Json.ensureObject(outcome, "warnings").put(warning, true));
+        if (isSuccess()) {
+            return outcome.set("object", body);
+        }
+        outcome.put("reason", Json.text(body, "reason"));
+        for (var cause : Json.objectsAt(body, "details", "causes")) {
+            Json.ensureObject(outcome, "causes")
+                    .put(Json.text(cause, "field") + " " + Json.text(cause, "reason"), true);
+        }
+        return outcome;
+    }
+}

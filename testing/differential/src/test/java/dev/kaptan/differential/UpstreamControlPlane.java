@@ -1,0 +1,170 @@
+package dev.kaptan.differential;
+
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Upstream's etcd and kube-apiserver on loopback, as {@code tools/install-test-tools} installs
+ * them.
+ */
+public final class UpstreamControlPlane implements AutoCloseable {
+    private static final String TOKEN = "administrator";
+    private static final Path ETCD = installed("KAPTAN_ETCD_BIN", "etcd-3.5").resolve("etcd");
+    private static final Path BINARIES =
+            installed("KAPTAN_KUBERNETES", "kubernetes").resolve("bin");
+
+    private final Deque<Process> processes = new ArrayDeque<>();
+    private final Path directory;
+    private final int port = freePort();
+    private final ApiClient client = new ApiClient("https://127.0.0.1:" + port, TOKEN);
+
+    private UpstreamControlPlane(Path directory) {
+        this.directory = directory;
+    }
+
+    private static Path installed(String variable, String folder) {
+        return Path.of(
+                System.getenv().getOrDefault(variable, "/usr/local/lib/kaptan-test/" + folder));
+    }
+
+    /** Returns one of upstream's programs, and skips the test if it is not installed. */
+    public static Path binary(String name) {
+        return assumeInstalled(BINARIES.resolve(name));
+    }
+
+    private static Path assumeInstalled(Path program) {
+        assumeThat(program).as("tools/install-test-tools has installed it").isExecutable();
+        return program;
+    }
+
+    /**
+     * Starts the API server without controllers, and waits until it is ready.
+     *
+     * @param directory an empty directory for data and logs
+     */
+    public static UpstreamControlPlane start(Path directory)
+            throws IOException, GeneralSecurityException {
+        var upstream = new UpstreamControlPlane(directory);
+        try {
+            upstream.startApiServer(upstream.startEtcd());
+            return upstream;
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            upstream.close();
+            throw e;
+        }
+    }
+
+    private String startEtcd() throws IOException {
+        var url = "http://127.0.0.1:" + freePort();
+        launch(
+                assumeInstalled(ETCD),
+                List.of(
+                        "--data-dir=etcd",
+                        "--unsafe-no-fsync",
+                        "--listen-client-urls=" + url,
+                        "--advertise-client-urls=" + url,
+                        "--listen-peer-urls=http://127.0.0.1:0"));
+        return url;
+    }
+
+    private void startApiServer(String etcd) throws IOException, GeneralSecurityException {
+        Files.writeString(
+                directory.resolve("tokens.csv"), TOKEN + ",kubernetes-admin,,system:masters\n");
+        Files.writeString(directory.resolve("sa.key"), newSigningKey());
+        launch(
+                binary("kube-apiserver"),
+                List.of(
+                        "--etcd-servers=" + etcd,
+                        "--bind-address=127.0.0.1",
+                        "--advertise-address=127.0.0.1",
+                        "--endpoint-reconciler-type=none",
+                        "--secure-port=" + port,
+                        "--cert-dir=certs",
+                        "--token-auth-file=tokens.csv",
+                        "--authorization-mode=Node,RBAC",
+                        "--allow-privileged",
+                        "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
+                        "--service-account-key-file=sa.key",
+                        "--service-account-signing-key-file=sa.key",
+                        "--service-cluster-ip-range=10.96.0.0/16"));
+        client.awaitSuccess("/readyz");
+        client.awaitSuccess("/api/v1/namespaces/default/services/kubernetes");
+    }
+
+    private static String newSigningKey() throws GeneralSecurityException {
+        var key = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+        return "-----BEGIN PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder().encodeToString(key.getEncoded())
+                + "\n-----END PRIVATE KEY-----\n";
+    }
+
+    /**
+     * Starts {@code kube-controller-manager} or {@code kube-scheduler} as the administrator,
+     * without leader election and client rate limits.
+     *
+     * @param flags may refer to {@code sa.key} and {@code certs/apiserver.crt}
+     */
+    public void startComponent(String name, String... flags) throws IOException {
+        var kubeconfig = directory.resolve(name + ".conf");
+        Files.writeString(
+                kubeconfig,
+                """
+                apiVersion: v1
+                kind: Config
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true}}]
+                users: [{name: u, user: {token: %s}}]
+                contexts: [{name: x, context: {cluster: c, user: u}}]
+                current-context: x
+                """
+                        .formatted(port, TOKEN));
+        var common =
+                Stream.of(
+                        "--kubeconfig=" + kubeconfig,
+                        "--leader-elect=false",
+                        "--secure-port=0",
+                        "--kube-api-qps=2000",
+                        "--kube-api-burst=2000");
+        launch(binary(name), Stream.concat(common, Stream.of(flags)).toList());
+    }
+
+    private void launch(Path program, List<String> flags) throws IOException {
+        var command = Stream.concat(Stream.of(program.toString()), flags.stream()).toList();
+        processes.push(
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve(program.getFileName() + ".log").toFile())
+                        .start());
+    }
+
+    private static int freePort() {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public ApiClient client() {
+        return client;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+}
