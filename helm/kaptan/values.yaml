@@ -9,6 +9,8 @@ imagePullSecrets: []
 server: https://127.0.0.1:6443
 # Additional names and IPs for the API server's certificate, such as a load balancer's.
 hosts: []
+# The Kubernetes release whose API is served, such as "1.34". The default is the latest.
+kubernetesVersion: ""
 # The Service and Pod CIDRs of the inner cluster.
 serviceCidr: 10.96.0.0/16
 podCidr: 10.244.0.0/16

@@ -43,6 +43,9 @@ spec:
         - --kaptan.gateway.listen=0.0.0.0:6443
         - --kaptan.gateway.advertise-address=$(POD_IP)
         - --kaptan.gateway.service-cidr={{ .Values.serviceCidr }}
+        {{- with .Values.kubernetesVersion }}
+        - --kaptan.gateway.kubernetes-version={{ . }}
+        {{- end }}
         {{- /* The Service keeps sending clients here until the endpoint change has propagated. */}}
         - --kaptan.gateway.shutdown.delay-duration=5s
         {{- $stores := list }}

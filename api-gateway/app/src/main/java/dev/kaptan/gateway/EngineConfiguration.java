@@ -142,6 +142,7 @@ class EngineConfiguration {
                 webhooks,
                 usage,
                 new ComponentHealthChecker(properties.components()),
-                extensions);
+                extensions,
+                properties.release());
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.gateway;
 import dev.kaptan.api.engine.admission.podsecurity.LevelVersion;
 import dev.kaptan.api.engine.admission.podsecurity.NamespacePolicy;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.etcd.EtcdEndpoints;
 import dev.kaptan.gateway.oidc.OidcSettings;
@@ -35,6 +36,8 @@ import java.util.Set;
  * @param authorizationPolicyFile upstream's ABAC policy, for authorizers of type {@code ABAC}
  * @param tokenFile upstream's static token CSV: {@code token,user,uid,"group1,group2"}
  * @param serviceCidr the IP range of Services
+ * @param kubernetesVersion the Kubernetes release whose API is served, {@code 1.34} to {@code
+ *     1.37}. The default is the latest
  * @param advertiseAddress the address at which Pods reach this server. Defaults to the listen
  *     address or, if that is a loopback or wildcard address, to the host's first address
  * @param bridgeAddress the host's address on the Pod bridge. Use it in a single-host cluster whose
@@ -66,6 +69,7 @@ public record GatewayProperties(
         @Nullable Path authorizationPolicyFile,
         @Nullable Path tokenFile,
         @DefaultValue("10.96.0.0/16") String serviceCidr,
+        @Nullable String kubernetesVersion,
         @Nullable String advertiseAddress,
         @Nullable String bridgeAddress,
         @Nullable Boolean anonymous,
@@ -85,10 +89,24 @@ public record GatewayProperties(
                 "service-account.signing-key",
                 serviceAccount,
                 "the path of the key that signs service account tokens (PEM)");
+        release(kubernetesVersion);
         if (oidc != null && authenticationConfig != null) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.authentication-config and kaptan.gateway.oidc.* are mutually"
                             + " exclusive: put the provider into the file");
+        }
+    }
+
+    KubernetesRelease release() {
+        return release(kubernetesVersion);
+    }
+
+    private static KubernetesRelease release(@Nullable String version) {
+        try {
+            return version == null ? KubernetesRelease.DEFAULT : KubernetesRelease.parse(version);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "kaptan.gateway.kubernetes-version: " + e.getMessage(), e);
         }
     }
 

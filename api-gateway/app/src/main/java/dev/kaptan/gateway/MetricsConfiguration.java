@@ -1,6 +1,6 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.service.metrics.ProcessMetrics;
 
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -22,20 +22,20 @@ import java.util.Properties;
 class MetricsConfiguration {
 
     @Bean
-    PrometheusMeterRegistry meters() {
+    PrometheusMeterRegistry meters(GatewayProperties properties) {
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        meters.getPrometheusRegistry().register(MetricsConfiguration::buildInfo);
+        meters.getPrometheusRegistry().register(() -> buildInfo(properties.release()));
         return meters;
     }
 
     /** Upstream's {@code kubernetes_build_info}, which alerts use to detect version skew. */
-    private static MetricSnapshot buildInfo() {
+    private static MetricSnapshot buildInfo(KubernetesRelease release) {
         return InfoSnapshot.builder()
                 .name("kubernetes_build")
                 .help("The Kubernetes API version that is served")
                 .dataPoint(
                         InfoSnapshot.InfoDataPointSnapshot.builder()
-                                .labels(Labels.of("git_version", ServerVersion.GIT_VERSION))
+                                .labels(Labels.of("git_version", release.gitVersion()))
                                 .build())
                 .build();
     }

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.envtest.EnvtestAssets;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.platform.UserDirectories;
@@ -36,11 +37,19 @@ final class EnvtestCommand implements Callable<Integer> {
                             + " folder)")
     private @Nullable Path directory;
 
+    @Option(
+            names = "--kubernetes-version",
+            paramLabel = "VERSION",
+            description = "Kubernetes release whose API is served (default ${DEFAULT-VALUE})")
+    private String version = KubernetesRelease.DEFAULT.toString();
+
     @Override
     public Integer call() throws IOException {
         var root =
                 directory == null ? UserDirectories.cache().resolve("kaptan/envtest") : directory;
-        System.out.println(new EnvtestAssets(Installation.current()).write(root));
+        System.out.println(
+                new EnvtestAssets(Installation.current(), KubernetesRelease.parse(version))
+                        .write(root));
         return 0;
     }
 }

@@ -107,7 +107,8 @@ public final class RunClusterCommand implements Callable<Integer> {
                         store,
                         address(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS), plane),
                         plane,
-                        Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)));
+                        Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)),
+                        config.release());
         requireLocalAddress(options.advertiseAddress());
         return options;
     }

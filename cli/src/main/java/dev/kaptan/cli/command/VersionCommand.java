@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import picocli.CommandLine.Command;
 
@@ -19,6 +19,7 @@ final class VersionCommand implements Runnable {
                 Objects.requireNonNullElse(
                         VersionCommand.class.getPackage().getImplementationVersion(),
                         "(unpackaged)");
-        System.out.println("Kaptan " + version + ", Kubernetes API " + ServerVersion.GIT_VERSION);
+        System.out.println(
+                "Kaptan " + version + ", Kubernetes API " + KubernetesRelease.DEFAULT.gitVersion());
     }
 }

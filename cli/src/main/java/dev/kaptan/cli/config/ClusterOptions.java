@@ -1,5 +1,6 @@
 package dev.kaptan.cli.config;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.ClusterPki;
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
  *     plane node
  * @param allowExternalTraffic whether other hosts can reach node ports, host ports, Pod IPs and
  *     Service IPs; always the case with an {@code advertiseAddress}
+ * @param release the Kubernetes release whose API is served
  */
 public record ClusterOptions(
         Path dataDirectory,
@@ -42,7 +44,8 @@ public record ClusterOptions(
         @Nullable StoreEndpoints etcd,
         @Nullable String advertiseAddress,
         @Nullable ControlPlaneConfig controlPlane,
-        boolean allowExternalTraffic) {
+        boolean allowExternalTraffic,
+        KubernetesRelease release) {
 
     public static final String LOOPBACK = "127.0.0.1";
 
@@ -96,7 +99,8 @@ public record ClusterOptions(
                 etcd,
                 null,
                 null,
-                false);
+                false,
+                KubernetesRelease.DEFAULT);
     }
 
     private static void requireOneMember(
@@ -127,7 +131,8 @@ public record ClusterOptions(
                 etcd,
                 advertiseAddress,
                 plane,
-                allowExternalTraffic);
+                allowExternalTraffic,
+                release);
     }
 
     private static boolean isReachable(String address) {
@@ -155,7 +160,8 @@ public record ClusterOptions(
                 etcd,
                 advertiseAddress,
                 controlPlane,
-                allowExternalTraffic);
+                allowExternalTraffic,
+                release);
     }
 
     public ClusterOptions withNodes(int count) {
@@ -170,7 +176,8 @@ public record ClusterOptions(
                 etcd,
                 advertiseAddress,
                 controlPlane,
-                allowExternalTraffic);
+                allowExternalTraffic,
+                release);
     }
 
     public List<String> nodeNames() {

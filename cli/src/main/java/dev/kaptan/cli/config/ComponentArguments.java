@@ -209,6 +209,7 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
                 property("kaptan.gateway.listen", listenHost() + ":" + options.port()),
                 property("kaptan.gateway.advertise-address", options.apiAddress()),
                 property("kaptan.gateway.service-cidr", options.services().services()),
+                property("kaptan.gateway.kubernetes-version", options.release()),
                 property("kaptan.gateway.tls.certificate", pki.file("apiserver.crt")),
                 property("kaptan.gateway.tls.key", pki.file("apiserver.key")),
                 property("kaptan.gateway.tls.client-ca", pki.file("ca.crt")),

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -68,6 +70,11 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     public @Nullable String get(ClusterSetting setting) {
         var value = values.get(setting);
         return value == null ? setting.defaultValue() : value;
+    }
+
+    public KubernetesRelease release() {
+        return KubernetesRelease.parse(
+                Objects.requireNonNull(get(ClusterSetting.KUBERNETES_VERSION)));
     }
 
     /** Returns the value of a port or count setting. */

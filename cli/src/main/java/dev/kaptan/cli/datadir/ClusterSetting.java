@@ -1,5 +1,7 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -12,6 +14,10 @@ public enum ClusterSetting {
     STATE_PORT("2379", "Port of the etcd-compatible store"),
     STATE_MEMBERS("1", "Number of store members: 1, 3 or 5"),
     NODES("1", "Number of nodes on this host. Lowering it drains and removes the last nodes"),
+    KUBERNETES_VERSION(
+            KubernetesRelease.DEFAULT.toString(),
+            "Kubernetes release whose API is served: "
+                    + String.join(", ", KubernetesRelease.versions())),
     ENGINE(null, "docker, embedded, simulated or the address of a Docker engine"),
     MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
     APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
@@ -47,6 +53,7 @@ public enum ClusterSetting {
         return switch (this) {
             case PORT, STATE_PORT -> "PORT";
             case STATE_MEMBERS, NODES -> "COUNT";
+            case KUBERNETES_VERSION -> "VERSION";
             case ENGINE -> "ENGINE";
             case MEMORY -> "SIZE";
             case APISERVER_ADVERTISE_ADDRESS -> "ADDRESS";
@@ -62,6 +69,7 @@ public enum ClusterSetting {
     /** Returns the values for shell completion; empty if there is no fixed set. */
     public List<String> suggestions() {
         return switch (this) {
+            case KUBERNETES_VERSION -> KubernetesRelease.versions();
             case ENGINE -> List.of("docker", "embedded", "simulated");
             case POD_NETWORK -> List.of("auto", "routes", "vxlan");
             case LOGGING_FORMAT -> List.of("text", "json");
@@ -93,6 +101,7 @@ public enum ClusterSetting {
             case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
             case LOGGING_FORMAT -> require(value, "text|json", "text or json");
             case ALLOW_EXTERNAL_TRAFFIC -> require(value, "true|false", "true or false");
+            case KUBERNETES_VERSION -> KubernetesRelease.parse(value);
             case MEMORY -> MemorySize.parse(value);
             case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
                     require(value, "\\S.*", "a value");

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.tls.PemFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,9 @@ final class ApiServerFlags {
     @Option(names = "--service-cluster-ip-range")
     private String serviceCidr = "10.0.0.0/24";
 
+    @Option(names = "--emulated-version")
+    private String version = KubernetesRelease.DEFAULT.toString();
+
     @Option(names = "--enable-admission-plugins", split = ",")
     private Set<String> enabledPlugins = Set.of();
 
@@ -116,7 +120,13 @@ final class ApiServerFlags {
         var signing = PemFiles.privateKey(signingKey);
         var keys = new ServiceAccountKeys(signing, publicKey(signing), issuers.getFirst());
         return new InMemoryServerSettings(
-                clock, securePort, !modes.contains("AlwaysAllow"), serviceCidr, admission, keys);
+                clock,
+                securePort,
+                !modes.contains("AlwaysAllow"),
+                serviceCidr,
+                admission,
+                keys,
+                KubernetesRelease.parse(version.replaceFirst("^kube=", "")));
     }
 
     /** kube-api-test passes its RSA private key as the key file, and envtest a certificate. */

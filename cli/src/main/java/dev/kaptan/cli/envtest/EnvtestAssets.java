@@ -1,6 +1,6 @@
 package dev.kaptan.cli.envtest;
 
-import dev.kaptan.api.engine.endpoints.discovery.ServerVersion;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.platform.ShellQuoting;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * Writes a folder with the {@code etcd}, {@code kube-apiserver} and {@code kubectl} that envtest
  * runs.
  */
-public record EnvtestAssets(Installation installation) {
+public record EnvtestAssets(Installation installation, KubernetesRelease release) {
 
     private static final List<String> JVM_OPTIONS =
             List.of(
@@ -48,7 +48,11 @@ public record EnvtestAssets(Installation installation) {
         var scripts =
                 Map.of(
                         "etcd", javaScript("etcd", EtcdStub.class),
-                        "kube-apiserver", javaScript("kube-apiserver", EnvtestApiServer.class),
+                        "kube-apiserver",
+                                javaScript(
+                                        "kube-apiserver",
+                                        EnvtestApiServer.class,
+                                        "--emulated-version=" + release),
                         "kubectl", kubectlScript());
         for (var name : scripts.keySet()) {
             requireOwn(folder.resolve(name));
@@ -63,8 +67,8 @@ public record EnvtestAssets(Installation installation) {
         return folder;
     }
 
-    private static String folderName() {
-        var version = ServerVersion.GIT_VERSION.replaceAll("^v|\\+.*", "");
+    private String folderName() {
+        var version = release.gitVersion().replaceAll("^v|\\+.*", "");
         var os = System.getProperty("os.name").startsWith("Mac") ? "darwin" : "linux";
         return version
                 + "-"
@@ -87,10 +91,11 @@ public record EnvtestAssets(Installation installation) {
     }
 
     /** envtest runs each program with {@code --help} first, which must be quick. */
-    private String javaScript(String name, Class<?> main) {
+    private String javaScript(String name, Class<?> main, String... arguments) {
         var command = new ArrayList<>(List.of(JvmCommandLineBuilder.java().toString()));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", installation.lib() + "/*", main.getName()));
+        command.addAll(List.of(arguments));
         return HEADER
                 + """
                 case ${1:-} in -h | --help | --version) echo "%s for tests, served by Kaptan %s"; exit ;; esac
@@ -98,7 +103,7 @@ public record EnvtestAssets(Installation installation) {
                 """
                         .formatted(
                                 name,
-                                ServerVersion.GIT_VERSION,
+                                release.gitVersion(),
                                 command.stream()
                                         .map(ShellQuoting::alwaysQuote)
                                         .collect(Collectors.joining(" ")));

@@ -3,6 +3,7 @@ package dev.kaptan.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.cluster.ControlPlaneExpansionCheck;
 import dev.kaptan.cli.command.RunClusterCommand;
 import dev.kaptan.cli.engine.NodeEngine;
@@ -54,7 +55,8 @@ class ControlPlaneOptionsTest {
                 etcd,
                 address,
                 null,
-                false);
+                false,
+                KubernetesRelease.DEFAULT);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.envtest;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -51,7 +52,7 @@ class EnvtestIT {
     @BeforeEach
     void writeThePrograms() throws IOException {
         root = temporary.resolve("it's here");
-        folder = new EnvtestAssets(BUILT).write(root);
+        folder = new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root);
     }
 
     @AfterEach
@@ -147,9 +148,9 @@ class EnvtestIT {
 
     @Test
     void itReplacesOnlyItsOwnPrograms() throws IOException {
-        assertThat(new EnvtestAssets(BUILT).write(root)).isEqualTo(folder);
+        assertThat(new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root)).isEqualTo(folder);
         Files.writeString(folder.resolve("etcd"), "the real one");
-        assertThatThrownBy(() -> new EnvtestAssets(BUILT).write(root))
+        assertThatThrownBy(() -> new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root))
                 .hasMessageContaining("was not written by kaptan envtest");
         assertThat(folder.resolve("etcd")).hasContent("the real one");
     }

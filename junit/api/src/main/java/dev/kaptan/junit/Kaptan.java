@@ -74,7 +74,12 @@ public final class Kaptan implements AutoCloseable {
      */
     public static Kaptan start(KaptanOptions options) {
         return new Kaptan(
-                IsolatedRuntime.provider().start(options.nodes, options.rbac, options.disabled));
+                IsolatedRuntime.provider()
+                        .start(
+                                options.nodes,
+                                options.rbac,
+                                options.disabled,
+                                options.kubernetesVersion));
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.Set;
 public final class KaptanOptions {
 
     /** One node, RBAC enforced, and all components running. */
-    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of());
+    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of(), "");
 
     private static final int MAX_NODES = 1000;
 
@@ -24,10 +24,14 @@ public final class KaptanOptions {
     final boolean rbac;
     final Set<String> disabled;
 
-    private KaptanOptions(int nodes, boolean rbac, Set<String> disabled) {
+    /** Empty for the latest release. */
+    final String kubernetesVersion;
+
+    private KaptanOptions(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion) {
         this.nodes = nodes;
         this.rbac = rbac;
         this.disabled = disabled;
+        this.kubernetesVersion = kubernetesVersion;
     }
 
     /**
@@ -41,7 +45,7 @@ public final class KaptanOptions {
         if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
-        return new KaptanOptions(nodes, rbac, disabled);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
     }
 
     /**
@@ -51,7 +55,19 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withRbac(boolean rbac) {
-        return new KaptanOptions(nodes, rbac, disabled);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
+    }
+
+    /**
+     * Sets the Kubernetes release whose kinds, fields and defaults the cluster serves. An
+     * unsupported version makes {@link Kaptan#start(KaptanOptions)} fail with a list of the valid
+     * ones.
+     *
+     * @param kubernetesVersion {@code 1.34} to {@code 1.37}, or empty for the latest
+     * @return the changed options
+     */
+    public KaptanOptions withKubernetesVersion(String kubernetesVersion) {
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
     }
 
     /**
@@ -65,6 +81,6 @@ public final class KaptanOptions {
     public KaptanOptions without(String... components) {
         var all = new HashSet<>(disabled);
         all.addAll(List.of(components));
-        return new KaptanOptions(nodes, rbac, Set.copyOf(all));
+        return new KaptanOptions(nodes, rbac, Set.copyOf(all), kubernetesVersion);
     }
 }

@@ -57,6 +57,13 @@ public @interface KaptanTest {
     boolean rbac() default true;
 
     /**
+     * See {@link KaptanOptions#withKubernetesVersion}.
+     *
+     * @return the Kubernetes release, such as {@code 1.34}; empty for the latest
+     */
+    String kubernetesVersion() default "";
+
+    /**
      * See {@link KaptanOptions#without}.
      *
      * @return the components that do not run, such as {@code deployment-controller}

@@ -61,6 +61,7 @@ final class TestClassCluster {
                             KaptanOptions.DEFAULT
                                     .withNodes(requested.nodes())
                                     .withRbac(requested.rbac())
+                                    .withKubernetesVersion(requested.kubernetesVersion())
                                     .without(requested.without()));
             cluster = running;
             redirection = DefaultClientConfig.attach(running);

@@ -1,6 +1,7 @@
 package dev.kaptan.testcluster;
 
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
 import dev.kaptan.testcluster.http.HttpListener;
@@ -13,13 +14,18 @@ public final class JunitClusterProvider implements ClusterProvider {
     private final DefaultClientRouter defaultClients = new DefaultClientRouter();
 
     @Override
-    public ClusterBackend start(int nodes, boolean rbac, Set<String> disabled) {
+    public ClusterBackend start(
+            int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion) {
+        var release =
+                kubernetesVersion.isEmpty()
+                        ? KubernetesRelease.DEFAULT
+                        : KubernetesRelease.parse(kubernetesVersion);
         ClusterComponents.requireKnown(disabled);
         var listener = HttpListener.onLoopback();
         try {
             var cluster =
-                    new TestCluster(
-                            clock -> InMemoryServerSettings.of(clock, listener.port(), rbac));
+                    new TestCluster(clock ->
+                            InMemoryServerSettings.of(clock, listener.port(), rbac).with(release));
             cluster.enableComponents(nodes, disabled);
             return new JunitCluster(cluster, listener, defaultClients);
         } catch (RuntimeException | Error failure) {

@@ -9,6 +9,7 @@ import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -34,6 +35,7 @@ import java.util.random.RandomGenerator;
  * @param usage reads resource usage from nodes
  * @param components reads the health of the other components
  * @param extensions connects to the servers behind APIServices
+ * @param release the Kubernetes release whose API is served
  */
 public record ApiServerConfig(
         KeyValueStore store,
@@ -52,7 +54,8 @@ public record ApiServerConfig(
         WebhookCaller webhooks,
         KubeletStatsReader usage,
         ComponentHealthReader components,
-        AggregationConfig extensions) {
+        AggregationConfig extensions,
+        KubernetesRelease release) {
 
     public ApiServerConfig {
         tokenAuthenticators = List.copyOf(tokenAuthenticators);

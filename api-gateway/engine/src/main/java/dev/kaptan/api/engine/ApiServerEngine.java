@@ -92,6 +92,7 @@ import dev.kaptan.api.model.builtin.extension.CrdStrategy;
 import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.CelValidationRuleCompiler;
@@ -136,7 +137,9 @@ final class ApiServerEngine implements ApiServer {
 
     private ApiServerEngine(ApiServerConfig config) {
         this.config = config;
-        this.registry = new ResourceRegistry(builtInKinds(), config.store(), config.storedValues());
+        this.registry =
+                new ResourceRegistry(
+                        builtInKinds(config.release()), config.store(), config.storedValues());
         this.resources = registry.current();
         this.health =
                 new HealthCheckRunner(config.store(), config.storedValues(), resources::unsynced);
@@ -160,6 +163,7 @@ final class ApiServerEngine implements ApiServer {
         var admission = admission();
         var pipeline =
                 new WritePipeline(
+                        config.release(),
                         new PermissionChecker(authorizer),
                         admission,
                         services,
@@ -204,11 +208,11 @@ final class ApiServerEngine implements ApiServer {
      * Adds CEL rule validation to CRDs and signature verification to CertificateSigningRequests,
      * which the model module cannot do itself.
      */
-    private static Kinds builtInKinds() {
+    private static Kinds builtInKinds(KubernetesRelease release) {
         var crds = new CrdStrategy(new CrdValidator(RULES));
         var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::validate);
         var kinds = new ArrayList<Kind>();
-        for (Kind kind : BuiltInKinds.kinds().all()) {
+        for (Kind kind : BuiltInKinds.kinds(release).all()) {
             kinds.add(
                     switch (kind.strategy()) {
                         case CrdStrategy own -> kind.with(crds);
@@ -217,7 +221,7 @@ final class ApiServerEngine implements ApiServer {
                     });
         }
         kinds.addAll(MetricsKinds.all(RULES));
-        return new Kinds(kinds);
+        return new Kinds(release, kinds);
     }
 
     static ApiServer start(ApiServerConfig config) {

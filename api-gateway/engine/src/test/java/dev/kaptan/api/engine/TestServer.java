@@ -20,6 +20,7 @@ import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.JsonNode;
@@ -95,7 +96,15 @@ final class TestServer implements AutoCloseable {
             WebhookCaller webhooks,
             KubeletStatsReader usage,
             AggregationConfig extensions) {
-        this(clock, store, ValueTransformer.PLAIN, admission, webhooks, usage, extensions);
+        this(
+                clock,
+                store,
+                ValueTransformer.PLAIN,
+                admission,
+                webhooks,
+                usage,
+                extensions,
+                KubernetesRelease.DEFAULT);
     }
 
     /** Creates a server that encrypts objects at rest. */
@@ -107,7 +116,24 @@ final class TestServer implements AutoCloseable {
                 AdmissionConfig.BUILT_IN,
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
-                AggregationConfig.NONE);
+                AggregationConfig.NONE,
+                KubernetesRelease.DEFAULT);
+    }
+
+    TestServer(KubernetesRelease release) {
+        this(release, new InMemoryKeyValueStore(Clock.systemUTC()));
+    }
+
+    TestServer(KubernetesRelease release, KeyValueStore store) {
+        this(
+                Clock.systemUTC(),
+                store,
+                ValueTransformer.PLAIN,
+                AdmissionConfig.BUILT_IN,
+                WebhookCaller.NONE,
+                KubeletStatsReader.NONE,
+                AggregationConfig.NONE,
+                release);
     }
 
     private static List<ComponentHealthReader.ComponentCheckResult> components() {
@@ -124,7 +150,8 @@ final class TestServer implements AutoCloseable {
             AdmissionConfig admission,
             WebhookCaller webhooks,
             KubeletStatsReader usage,
-            AggregationConfig extensions) {
+            AggregationConfig extensions,
+            KubernetesRelease release) {
         this.store = store;
         KeyPair keys = keys();
         this.server =
@@ -149,7 +176,8 @@ final class TestServer implements AutoCloseable {
                                 webhooks,
                                 usage,
                                 TestServer::components,
-                                extensions));
+                                extensions,
+                                release));
         awaitReadiness();
     }
 

@@ -10,9 +10,10 @@ public interface ClusterProvider {
      * Starts a cluster.
      *
      * @param disabled the components that do not run
-     * @throws IllegalArgumentException if a component is unknown
+     * @param kubernetesVersion empty for the default
+     * @throws IllegalArgumentException if a component or the version is unknown
      */
-    ClusterBackend start(int nodes, boolean rbac, Set<String> disabled);
+    ClusterBackend start(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion);
 
     /**
      * Returns the URL for clients that configure themselves. It leads to the one cluster that

@@ -18,6 +18,7 @@ import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
@@ -179,6 +180,7 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                         WebhookCaller.NONE,
                         KubeletStatsReader.NONE,
                         ComponentHealthReader.NONE,
-                        AggregationConfig.NONE));
+                        AggregationConfig.NONE,
+                        KubernetesRelease.DEFAULT));
     }
 }

@@ -8,7 +8,7 @@ import dev.kaptan.api.model.kind.PrinterColumn.CellSource;
 import dev.kaptan.api.model.kind.SelectableField;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
-import dev.kaptan.api.model.schema.SchemaReader;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class KindIndexReader {
 
     private KindIndexReader() {}
 
-    static Kind read(JsonNode json) {
+    static Kind read(JsonNode json, KubernetesRelease release) {
         String name = json.path("kind").asString();
         boolean namespaced = json.path("scope").asString("").equals("Namespaced");
         String definition = json.path("definition").asString();
@@ -56,17 +56,17 @@ final class KindIndexReader {
                 subresources(json),
                 json.path("columns").valueStream().map(KindIndexReader::column).toList(),
                 selectableFields(json, namespaced),
-                new SchemaReader(OpenApiDefinitions::schema)
+                OpenApiDefinitions.reader(release)
                         .read(JsonNodeFactory.instance.objectNode().put("$ref", definition)),
                 definition,
-                strategy(json));
+                strategy(json, release));
     }
 
     /** Creates the strategy from the declaration's {@code immutable} or {@code strategy} field. */
-    private static KindStrategy strategy(JsonNode json) {
+    private static KindStrategy strategy(JsonNode json, KubernetesRelease release) {
         return json.has("immutable")
                 ? new ImmutableFieldsStrategy(strings(json.path("immutable")))
-                : KindStrategyFactory.named(json.path("strategy").asString(""));
+                : KindStrategyFactory.named(json.path("strategy").asString(""), release);
     }
 
     private static List<Subresource> subresources(JsonNode kind) {

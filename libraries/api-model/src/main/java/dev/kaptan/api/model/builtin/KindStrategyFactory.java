@@ -54,6 +54,7 @@ import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.RejectingRuleCompiler;
 
 /** Creates the strategy that a kind declaration names. */
@@ -66,7 +67,7 @@ final class KindStrategyFactory {
      *
      * @throws IllegalArgumentException if the name is unknown
      */
-    static KindStrategy named(String name) {
+    static KindStrategy named(String name, KubernetesRelease release) {
         return switch (name) {
             case "" -> KindStrategy.PLAIN;
             case "ApiServiceStrategy" -> new ApiServiceStrategy();

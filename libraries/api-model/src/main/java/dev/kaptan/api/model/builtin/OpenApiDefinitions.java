@@ -1,6 +1,8 @@
 package dev.kaptan.api.model.builtin;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseApi;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.schema.SchemaReader;
 
@@ -14,19 +16,31 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Upstream's OpenAPI type definitions, each loaded from the jar on first use. */
 public final class OpenApiDefinitions {
 
-    private static final ConcurrentHashMap<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
-    private static final SchemaReader READER = new SchemaReader(OpenApiDefinitions::schema);
+    private record SchemaKey(KubernetesRelease release, String name) {}
+
+    private static final ConcurrentHashMap<SchemaKey, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
     private OpenApiDefinitions() {}
 
     /** Returns the schema of a definition such as {@code io.k8s.api.core.v1.PodSpec}. */
     public static Schema schema(String name) {
-        return SCHEMAS.computeIfAbsent(name, missing -> READER.read(missing, definition(missing)));
+        return schema(KubernetesRelease.DEFAULT, name);
+    }
+
+    private static Schema schema(KubernetesRelease release, String name) {
+        return SCHEMAS.computeIfAbsent(
+                new SchemaKey(release, name),
+                missing -> reader(release).read(name, definition(release, name)));
+    }
+
+    /** Returns a reader that resolves references to the definitions of a release. */
+    public static SchemaReader reader(KubernetesRelease release) {
+        return new SchemaReader(name -> schema(release, name));
     }
 
     /** Returns an OpenAPI v2 definition, including its descriptions. The result is not cached. */
-    public static ObjectNode openApi(String name) {
-        ObjectNode definition = definition(name);
+    public static ObjectNode openApi(KubernetesRelease release, String name) {
+        ObjectNode definition = definition(release, name);
         definition.remove(Schema.OMITTED_WHEN_EMPTY);
         return definition;
     }
@@ -36,8 +50,10 @@ public final class OpenApiDefinitions {
         return OpenApiDefinitions.class.getResource("index/definitions/" + name + ".json") != null;
     }
 
-    private static ObjectNode definition(String name) {
-        return (ObjectNode) Json.parse(resource("definitions/" + name + ".json"));
+    private static ObjectNode definition(KubernetesRelease release, String name) {
+        var definition = (ObjectNode) Json.parse(resource("definitions/" + name + ".json"));
+        ReleaseApi.of(release).restrict(name, definition);
+        return definition;
     }
 
     /**

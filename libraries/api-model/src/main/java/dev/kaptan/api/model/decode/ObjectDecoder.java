@@ -163,7 +163,8 @@ public final class ObjectDecoder {
                 unknown.forEach(path -> strictErrors.add(unknown(path)));
                 yield strictErrors;
             }
-            case PROTOBUF -> unknown.stream().map(ObjectDecoder::unknown).toList();
+            // Upstream skips the field numbers of later releases silently.
+            case PROTOBUF -> List.of();
         };
     }
 

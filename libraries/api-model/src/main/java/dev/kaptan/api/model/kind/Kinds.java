@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.kind;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ public final class Kinds {
 
     private record KindKey(String group, String version, String kind) {}
 
+    private final KubernetesRelease release;
     private final List<Kind> all;
     private final Map<ResourceKey, Kind> byResource = new LinkedHashMap<>();
     private final Map<KindKey, Kind> byKind = new LinkedHashMap<>();
@@ -26,9 +29,15 @@ public final class Kinds {
      *
      * @throws IllegalArgumentException if two kinds have the same group, version and kind
      */
-    public Kinds(Collection<Kind> kinds) {
+    public Kinds(KubernetesRelease release, Collection<Kind> kinds) {
+        this.release = release;
         all = List.copyOf(kinds);
         all.forEach(this::index);
+    }
+
+    /** Creates a set of kinds of the default release. */
+    public Kinds(Collection<Kind> kinds) {
+        this(KubernetesRelease.DEFAULT, kinds);
     }
 
     private void index(Kind kind) {
@@ -49,12 +58,17 @@ public final class Kinds {
     public Kinds plus(Collection<Kind> more) {
         var together = new ArrayList<>(all);
         together.addAll(more);
-        return new Kinds(together);
+        return new Kinds(release, together);
     }
 
     /** Returns a set without the kinds that match the predicate. */
     public Kinds without(Predicate<Kind> excluded) {
-        return new Kinds(all.stream().filter(excluded.negate()).toList());
+        return new Kinds(release, all.stream().filter(excluded.negate()).toList());
+    }
+
+    /** Returns the release that the built-in kinds belong to. */
+    public KubernetesRelease release() {
+        return release;
     }
 
     public List<Kind> all() {

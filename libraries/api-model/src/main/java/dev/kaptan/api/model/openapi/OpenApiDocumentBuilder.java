@@ -145,7 +145,8 @@ public final class OpenApiDocumentBuilder {
             }
             roots.addAll(referred);
         }
-        return ReferencedSchemaCollector.of(roots, OpenApiDefinitions::openApi);
+        return ReferencedSchemaCollector.of(
+                roots, name -> OpenApiDefinitions.openApi(kinds.release(), name));
     }
 
     /**

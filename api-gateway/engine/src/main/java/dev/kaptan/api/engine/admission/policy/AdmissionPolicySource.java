@@ -110,7 +110,10 @@ final class AdmissionPolicySource<P> {
 
     /** Returns the policies that match a request, ordered by policy and binding name. */
     List<BoundPolicy<P>> find(AdmissionMatchContext matchContext) {
-        ServedResource resource = registry.current().require(GROUP, "v1", bindings);
+        ServedResource resource = registry.current().find(GROUP, "v1", bindings);
+        if (resource == null) {
+            return List.of(); // the release does not have this kind of policy
+        }
         List<CachedObject> all = resource.cache().withOwnWrites().all(resource.prefix(""));
         knownBindings.retainOnly(all);
         if (all.isEmpty()) {

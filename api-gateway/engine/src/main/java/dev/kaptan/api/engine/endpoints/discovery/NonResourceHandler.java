@@ -172,7 +172,7 @@ public final class NonResourceHandler {
         }
         return switch (parts.isEmpty() ? "" : parts.getFirst()) {
             case "" -> json(paths(currentDocuments()));
-            case "version" -> only(parts, 1, json(ServerVersion.toJson()));
+            case "version" -> only(parts, 1, json(ServerVersion.toJson(kinds.get().release())));
             case "api" -> core(currentDocuments(), request, parts);
             case "apis" -> named(currentDocuments(), request, parts);
             case "openapi" -> openApi(currentDocuments(), request, parts);

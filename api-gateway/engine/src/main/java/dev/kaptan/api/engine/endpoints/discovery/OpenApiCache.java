@@ -64,7 +64,7 @@ final class OpenApiCache {
 
     private OpenApiCache(
             Kinds kinds, IdentityHashMap<Kind, Map<String, DeflatedFragment>> earlier) {
-        documents = new OpenApiDocumentBuilder(kinds, ServerVersion.GIT_VERSION);
+        documents = new OpenApiDocumentBuilder(kinds, kinds.release().gitVersion());
         v3Paths = new LinkedHashSet<>(documents.v3Paths());
         kinds.all()
                 .forEach(kind ->

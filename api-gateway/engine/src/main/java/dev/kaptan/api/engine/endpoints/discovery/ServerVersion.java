@@ -1,26 +1,25 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import tools.jackson.databind.node.ObjectNode;
 
 /** The content of {@code /version}. */
-public final class ServerVersion {
-
-    /** The Kubernetes API version, with the Kaptan release as build metadata. */
-    public static final String GIT_VERSION = "v1.36.0+kaptan.1";
+final class ServerVersion {
 
     private ServerVersion() {}
 
-    static ObjectNode toJson() {
+    static ObjectNode toJson(KubernetesRelease release) {
+        String minor = String.valueOf(release.minor());
         return Json.object()
                 .put("major", "1")
-                .put("minor", "36")
+                .put("minor", minor)
                 .put("emulationMajor", "1")
-                .put("emulationMinor", "36")
+                .put("emulationMinor", minor)
                 .put("minCompatibilityMajor", "1")
-                .put("minCompatibilityMinor", "35")
-                .put("gitVersion", GIT_VERSION)
+                .put("minCompatibilityMinor", String.valueOf(release.minor() - 1))
+                .put("gitVersion", release.gitVersion())
                 .put("gitCommit", "")
                 .put("gitTreeState", "clean")
                 .put("buildDate", "1970-01-01T00:00:00Z")

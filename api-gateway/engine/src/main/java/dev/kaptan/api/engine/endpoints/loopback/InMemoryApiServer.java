@@ -58,7 +58,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                 given == null
                         ? CompletableFuture.supplyAsync(InMemoryApiServer::generateKeys)
                         : CompletableFuture.completedFuture(given);
-        BuiltInKinds.kinds();
+        BuiltInKinds.kinds(settings.release());
         engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
         permissions = new PermissionChecker(engine.authorizer());
         authenticator = new LoopbackAuthenticator(engine.tokens(), permissions);
@@ -87,7 +87,8 @@ public final class InMemoryApiServer implements AutoCloseable {
                 webhooks,
                 KubeletStatsReader.NONE,
                 ComponentHealthReader.NONE,
-                AggregationConfig.NONE);
+                AggregationConfig.NONE,
+                settings.release());
     }
 
     private static ServiceAccountKeys generateKeys() {

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.endpoints.loopback;
 
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,24 @@ public record InMemoryServerSettings(
         boolean rbac,
         String serviceCidr,
         AdmissionConfig admission,
-        @Nullable ServiceAccountKeys serviceAccounts) {
+        @Nullable ServiceAccountKeys serviceAccounts,
+        KubernetesRelease release) {
 
     /** Returns settings with the default Service CIDR and admission plugins. */
     public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
         return new InMemoryServerSettings(
-                clock, port, rbac, "10.96.0.0/16", AdmissionConfig.BUILT_IN, null);
+                clock,
+                port,
+                rbac,
+                "10.96.0.0/16",
+                AdmissionConfig.BUILT_IN,
+                null,
+                KubernetesRelease.DEFAULT);
+    }
+
+    /** Returns these settings for a server of another Kubernetes release. */
+    public InMemoryServerSettings with(KubernetesRelease other) {
+        return new InMemoryServerSettings(
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, other);
     }
 }

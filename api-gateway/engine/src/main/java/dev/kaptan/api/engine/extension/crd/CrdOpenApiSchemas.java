@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -89,7 +90,10 @@ final class CrdOpenApiSchemas {
 
     /** Adds the standard {@code apiVersion} and {@code kind} properties. */
     private static void describeType(ObjectNode properties) {
-        var known = OpenApiDefinitions.openApi("io.k8s.api.core.v1.ConfigMap").path("properties");
+        var known =
+                OpenApiDefinitions.openApi(
+                                KubernetesRelease.DEFAULT, "io.k8s.api.core.v1.ConfigMap")
+                        .path("properties");
         properties.set("apiVersion", known.path("apiVersion"));
         properties.set("kind", known.path("kind"));
     }

@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.registry.ConditionalWriteResult;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
 
@@ -37,13 +38,14 @@ public final class WritePipeline {
     private final WriteSteps steps;
 
     public WritePipeline(
+            KubernetesRelease release,
             PermissionChecker permissions,
             AdmissionChain admission,
             IpAndPortAllocator allocator,
             Clock clock,
             RandomGenerator random) {
         this.permissions = permissions;
-        this.steps = new WriteSteps(admission, allocator, clock, random);
+        this.steps = new WriteSteps(release, admission, allocator, clock, random);
     }
 
     /**

@@ -14,6 +14,8 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameGenerator;
+import dev.kaptan.api.model.release.DisabledFields;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -32,16 +34,19 @@ import java.util.random.RandomGenerator;
  */
 final class WriteSteps {
 
+    private final KubernetesRelease release;
     private final AdmissionChain admission;
     private final IpAndPortAllocator allocator;
     private final Clock clock;
     private final RandomGenerator random;
 
     WriteSteps(
+            KubernetesRelease release,
             AdmissionChain admission,
             IpAndPortAllocator allocator,
             Clock clock,
             RandomGenerator random) {
+        this.release = release;
         this.admission = admission;
         this.allocator = allocator;
         this.clock = clock;
@@ -91,6 +96,9 @@ final class WriteSteps {
         KindStrategy strategy = pendingWrite.kind().strategy();
         ObjectNode object = pendingWrite.object();
         ObjectNode old = pendingWrite.oldObject();
+        if (pendingWrite.kind().isTyped()) {
+            DisabledFields.drop(release, pendingWrite.kind().schema(), object, old);
+        }
         if (old == null) {
             PendingWrite identified = identify(pendingWrite);
             strategy.prepareForCreate(object);

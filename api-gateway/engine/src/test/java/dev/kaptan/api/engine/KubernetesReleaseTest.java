@@ -1,0 +1,102 @@
+package dev.kaptan.api.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.JsonNode;
+
+/** Servers of different releases, side by side in one JVM. */
+class KubernetesReleaseTest {
+
+    private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final String POLICIES =
+            "/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies";
+    private static final String POD =
+            """
+            {"metadata": {"name": "p"}, "spec": {"hostnameOverride": "other",
+              "volumes": [{"name": "model", "image": {"reference": "model:1"}}],
+              "initContainers": [{"name": "sidecar", "image": "i", "restartPolicy": "Always"}],
+              "containers": [{"name": "c", "image": "i", "restartPolicy": "Never",
+                "lifecycle": {"stopSignal": "SIGUSR1"},
+                "volumeMounts": [{"name": "model", "mountPath": "/model"}]}]}}
+            """;
+
+    @AutoClose private final TestServer old = server(KubernetesRelease.V1_34);
+    @AutoClose private final TestServer recent = server(KubernetesRelease.V1_36);
+
+    private static TestServer server(KubernetesRelease release) {
+        var server = new TestServer(release);
+        server.post(
+                "/api/v1/namespaces/default/serviceaccounts",
+                "{\"metadata\": {\"name\": \"default\"}, \"automountServiceAccountToken\": false}");
+        return server;
+    }
+
+    @Test
+    void eachServerReportsItsRelease() {
+        assertThat(Json.text(old.get("/version"), "gitVersion")).isEqualTo("v1.34.0+kaptan.1");
+        assertThat(Json.text(old.get("/version"), "minCompatibilityMinor")).isEqualTo("33");
+        assertThat(Json.text(recent.get("/version"), "minor")).isEqualTo("36");
+    }
+
+    @Test
+    void aKindOfALaterReleaseIsNotServed() {
+        assertThat(recent.get(POLICIES).path("items")).isEmpty();
+        assertThat(old.failure(TestServer.call("GET", POLICIES, "")).code()).isEqualTo(404);
+    }
+
+    @Test
+    void aFieldOfALaterReleaseIsUnknown() {
+        String drivers = "/apis/storage.k8s.io/v1/csidrivers?fieldValidation=Strict";
+        String driver =
+                "{\"metadata\": {\"name\": \"d\"}, \"spec\": {\"preventPodSchedulingIfMissing\":"
+                        + " true}}";
+
+        assertThat(old.failure(TestServer.call("POST", drivers, driver)))
+                .hasMessageContaining("unknown field \"spec.preventPodSchedulingIfMissing\"");
+        assertThat(recent.post(drivers, driver).path("spec").has("preventPodSchedulingIfMissing"))
+                .as("known, but disabled")
+                .isFalse();
+        assertThat(old.get("/openapi/v3/apis/storage.k8s.io/v1").toString())
+                .doesNotContain("preventPodSchedulingIfMissing");
+        assertThat(recent.get("/openapi/v3/apis/storage.k8s.io/v1").toString())
+                .contains("preventPodSchedulingIfMissing");
+    }
+
+    @Test
+    void theFieldsOfDisabledFeaturesAreDroppedSilently() {
+        JsonNode spec = old.post(PODS + "?fieldValidation=Strict", POD).path("spec");
+
+        assertThat(spec.propertyNames()).doesNotContain("hostnameOverride", "volumes");
+        assertThat(spec.at("/containers/0").propertyNames())
+                .doesNotContain("restartPolicy", "lifecycle", "volumeMounts");
+        assertThat(spec.at("/initContainers/0/restartPolicy").asString()).isEqualTo("Always");
+    }
+
+    @Test
+    void theFieldsOfEnabledFeaturesAreStored() {
+        JsonNode spec = recent.post(PODS, POD).path("spec");
+
+        assertThat(spec.propertyNames()).contains("hostnameOverride", "volumes");
+        assertThat(spec.at("/containers/0").propertyNames())
+                .contains("restartPolicy", "volumeMounts")
+                .doesNotContain("lifecycle");
+    }
+
+    @Test
+    void anObjectKeepsADisabledFeatureThatItAlreadyUses() {
+        recent.post(PODS, POD);
+
+        try (var lowered = new TestServer(KubernetesRelease.V1_34, recent.store)) {
+            JsonNode pod =
+                    lowered.merge(PODS + "/p", "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
+
+            assertThat(pod.path("spec").propertyNames()).contains("hostnameOverride", "volumes");
+        }
+    }
+}
