@@ -7,11 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.math.BigDecimal;
+import java.util.stream.Stream;
 
-/** Applies JSON Patches (<a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>). */
+/**
+ * Applies JSON Patches (<a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>) as upstream
+ * does. Unlike the RFC, it reads a missing key or {@code value} as null, so {@code replace} adds a
+ * key, and it cannot {@code add} a whole document.
+ */
 public final class JsonPatch {
 
     /** Upstream's limit on the number of operations in one patch. */
@@ -23,13 +28,11 @@ public final class JsonPatch {
      */
     private static final long MAX_COPIED_BYTES = 3 * 1024 * 1024;
 
-    private final boolean replaceAdds;
     private JsonNode document;
     private long copiedBytes;
 
-    private JsonPatch(JsonNode document, boolean replaceAdds) {
+    private JsonPatch(JsonNode document) {
         this.document = document;
-        this.replaceAdds = replaceAdds;
     }
 
     /** Thrown, without a stack trace, when a {@code test} operation finds a different value. */
@@ -48,204 +51,179 @@ public final class JsonPatch {
      *     RequestEntityTooLarge for more than 10,000 operations
      */
     public static JsonNode apply(JsonNode document, JsonNode patch) {
-        return applyOrThrow(document, patch, false);
-    }
-
-    /**
-     * Like {@link #apply}, but {@code replace} adds the key if it is missing. Upstream's library
-     * does this, and admission webhooks rely on it.
-     *
-     * @throws ApiException as for {@link #apply}
-     */
-    public static JsonNode applyWebhookPatch(JsonNode document, JsonNode patch) {
-        return applyOrThrow(document, patch, true);
-    }
-
-    /**
-     * Like {@link #applyWebhookPatch}, but returns null if a {@code test} operation fails.
-     * Admission policies use such tests as conditions.
-     *
-     * @throws ApiException as for {@link #apply}
-     */
-    public static @Nullable JsonNode applyIfTestsPass(JsonNode document, JsonNode patch) {
         try {
-            return run(document, patch, true);
-        } catch (TestOperationFailedException failed) {
-            return null;
-        }
-    }
-
-    private static JsonNode applyOrThrow(JsonNode document, JsonNode patch, boolean replaceAdds) {
-        try {
-            return run(document, patch, replaceAdds);
+            return run(document, patch);
         } catch (TestOperationFailedException e) {
             throw ApiException.unprocessable(String.valueOf(e.getMessage()));
         }
     }
 
-    private static JsonNode run(JsonNode document, JsonNode patch, boolean replaceAdds) {
-        if (!(patch instanceof ArrayNode operations)) {
+    /**
+     * Like {@link #apply}, but returns null if a {@code test} operation fails. Admission policies
+     * use such tests as conditions.
+     *
+     * @throws ApiException as for {@link #apply}
+     */
+    public static @Nullable JsonNode applyIfTestsPass(JsonNode document, JsonNode patch) {
+        try {
+            return run(document, patch);
+        } catch (TestOperationFailedException failed) {
+            return null;
+        }
+    }
+
+    private static JsonNode run(JsonNode document, JsonNode patch) {
+        if (!patch.isNull()
+                && !(patch.isArray() && patch.valueStream().allMatch(JsonPatch::isOperation))) {
             throw ApiException.badRequest(
-                    "error decoding patch: json: cannot unmarshal object into Go value of type"
-                            + " jsonpatch.Patch");
+                    "error decoding patch: json: a JSON patch must be a list of objects whose op,"
+                            + " path and from are strings");
         }
-        if (operations.size() > MAX_OPERATIONS) {
-            throw ApiException.tooManyOperations(operations.size(), MAX_OPERATIONS);
+        if (patch.size() > MAX_OPERATIONS) {
+            throw ApiException.tooManyOperations(patch.size(), MAX_OPERATIONS);
         }
-        var run = new JsonPatch(document.deepCopy(), replaceAdds);
-        operations.forEach(run::step);
+        var run = new JsonPatch(document.deepCopy());
+        patch.forEach(run::step);
         return run.document;
+    }
+
+    private static boolean isOperation(JsonNode operation) {
+        return operation.isNull()
+                || (operation.isObject()
+                        && Stream.of("op", "path", "from")
+                                .allMatch(field ->
+                                        !operation.hasNonNull(field)
+                                                || operation.get(field).isString()));
     }
 
     private void step(JsonNode operation) {
         String name = operation.path("op").asString("");
-        JsonPointer path = pointer(operation, "path", name);
+        JsonNode value =
+                operation.has("value") ? operation.get("value").deepCopy() : NullNode.getInstance();
         switch (name) {
-            case "add" -> add(path, value(operation, name));
-            case "remove" -> remove(path, name);
-            case "replace" -> replace(path, value(operation, name));
-            case "move" -> move(pointer(operation, "from", name), path);
-            case "copy" -> copy(pointer(operation, "from", name), path);
-            case "test" -> test(path, value(operation, name));
+            case "add" -> locate(name, pointer(operation, "path")).add(value);
+            case "remove" -> locate(name, pointer(operation, "path")).remove();
+            case "replace" -> replace(pointer(operation, "path"), value);
+            case "move" -> move(pointer(operation, "from"), pointer(operation, "path"));
+            case "copy" -> copy(pointer(operation, "from"), pointer(operation, "path"));
+            case "test" -> test(pointer(operation, "path"), value);
             default -> throw ApiException.unprocessable("Unexpected kind: " + name);
         }
     }
 
-    private static JsonPointer pointer(JsonNode operation, String field, String name) {
-        JsonNode text = operation.path(field);
-        if (!text.isString()) {
+    private static JsonPointer pointer(JsonNode operation, String field) {
+        if (!operation.hasNonNull(field)) {
             throw ApiException.unprocessable(
-                    "%s operation failed to decode %s: missing value".formatted(name, field));
+                    "%s operation failed to decode %s: missing value"
+                            .formatted(operation.path("op").asString(), field));
         }
-        return JsonPointer.parse(text.asString());
+        return JsonPointer.parse(operation.get(field).asString());
     }
 
-    private static JsonNode value(JsonNode operation, String name) {
-        JsonNode value = operation.get("value");
-        if (value == null) {
+    private Location locate(String operation, JsonPointer path) {
+        JsonNode container = path.container(document);
+        if (container == null) {
             throw ApiException.unprocessable(
-                    name + " operation failed to decode value: missing value");
+                    "%s operation does not apply: doc is missing path: \"%s\": missing value"
+                            .formatted(operation, path.text()));
         }
-        return value.deepCopy();
-    }
-
-    private void add(JsonPointer path, JsonNode value) {
-        if (path.isRoot()) {
-            document = value;
-            return;
-        }
-        switch (path.parent().resolve(document)) {
-            case ObjectNode object -> object.set(path.last(), value);
-            case ArrayNode array -> insert(array, path, value);
-            default -> throw missing("add", path);
-        }
-    }
-
-    private static void insert(ArrayNode array, JsonPointer path, JsonNode value) {
-        int index = path.last().equals("-") ? array.size() : JsonPointer.index(path.last());
-        if (index < 0 || index > array.size()) {
-            throw ApiException.unprocessable(
-                    "add operation does not apply: doc is missing path: \"%s\": invalid index referenced: %s"
-                            .formatted(path.text(), path.last()));
-        }
-        array.insert(index, value);
-    }
-
-    private void remove(JsonPointer path, String operation) {
-        if (path.isRoot() || path.resolve(document).isMissingNode()) {
-            throw missing(operation, path);
-        }
-        switch (path.parent().resolve(document)) {
-            case ObjectNode object -> object.remove(path.last());
-            case ArrayNode array -> array.remove(JsonPointer.index(path.last()));
-            default -> throw missing(operation, path);
-        }
+        return new Location(operation, path, container);
     }
 
     private void replace(JsonPointer path, JsonNode value) {
-        boolean added = replaceAdds && !path.isRoot() && path.parent().resolve(document).isObject();
-        if (path.resolve(document).isMissingNode() && !added) {
-            throw missing("replace", path);
-        }
-        if (path.isRoot()) {
+        if (!path.isRoot()) {
+            locate("replace", path).set(value);
+        } else if (value.isContainer()) {
             document = value;
-            return;
-        }
-        switch (path.parent().resolve(document)) {
-            case ObjectNode object -> object.set(path.last(), value);
-            case ArrayNode array -> array.set(JsonPointer.index(path.last()), value);
-            default -> throw missing("replace", path);
+        } else {
+            throw ApiException.unprocessable("replace operation value must be object or array");
         }
     }
 
     private void move(JsonPointer from, JsonPointer to) {
-        if (to.isWithin(from) && !to.equals(from)) {
-            throw ApiException.unprocessable(
-                    "move operation does not apply: \"%s\" lies within \"%s\""
-                            .formatted(to.text(), from.text()));
-        }
-        JsonNode value = source(from, "move");
-        remove(from, "move");
-        add(to, value);
+        JsonNode value = locate("move", from).remove();
+        locate("move", to).add(value);
     }
 
     private void copy(JsonPointer from, JsonPointer to) {
-        JsonNode value = source(from, "copy");
+        JsonNode value = locate("copy", from).get();
         copiedBytes += Json.bytes(value).length;
         if (copiedBytes > MAX_COPIED_BYTES) {
             throw ApiException.unprocessable(
                     "Unable to complete the copy, the accumulated size increase of copy is %d, exceeding the limit %d"
                             .formatted(copiedBytes, MAX_COPIED_BYTES));
         }
-        add(to, value.deepCopy());
-    }
-
-    private JsonNode source(JsonPointer from, String operation) {
-        JsonNode value = from.resolve(document);
-        if (value.isMissingNode()) {
-            throw missing(operation, from);
-        }
-        return value;
+        locate("copy", to).add(value.deepCopy());
     }
 
     private void test(JsonPointer path, JsonNode expected) {
-        JsonNode found = path.resolve(document);
-        boolean bothNull = found.isMissingNode() && expected.isNull();
-        if (!bothNull && !isEqual(found, expected)) {
+        JsonNode found = path.isRoot() ? document : locate("test", path).get();
+        if (!found.equals((one, other) -> isSameScalar(one, other) ? 0 : 1, expected)) {
             throw new TestOperationFailedException(
                     "testing value " + path.text() + " failed: test failed");
         }
     }
 
-    /** Compares JSON values, with numbers compared by value regardless of notation. */
-    private static boolean isEqual(JsonNode one, JsonNode other) {
-        return one.equals(
-                (a, b) -> a.isNumber() && b.isNumber() ? compare(a, b) : a.equals(b) ? 0 : 1,
-                other);
+    /** Upstream compares the text of numbers, so 1 is not 1.0. */
+    private static boolean isSameScalar(JsonNode one, JsonNode other) {
+        return one.isNumber() && other.isNumber()
+                ? one.asString().equals(other.asString())
+                : one.equals(other);
     }
 
-    private static int compare(JsonNode one, JsonNode other) {
-        BigDecimal left = one.decimalValue();
-        return left.compareTo(other.decimalValue());
-    }
+    /** A key of an object or an index of an array, which need not exist. */
+    private record Location(String operation, JsonPointer path, JsonNode container) {
 
-    /**
-     * Creates upstream's error for a missing path. The message depends on whether the parent
-     * exists.
-     */
-    private ApiException missing(String operation, JsonPointer path) {
-        boolean parentThere = !path.isRoot() && path.parent().resolve(document).isContainer();
-        return ApiException.unprocessable(
-                switch (parentThere ? operation : "") {
-                    case "remove", "move" ->
-                            "error in remove for path: '%s': Unable to remove nonexistent key: %s: missing value"
-                                    .formatted(path.text(), path.last());
-                    case "replace" ->
-                            "replace operation does not apply: doc is missing key: %s: missing value"
-                                    .formatted(path.text());
-                    default ->
-                            "%s operation does not apply: doc is missing path: \"%s\": missing value"
-                                    .formatted(operation, path.text());
-                });
+        JsonNode get() {
+            JsonNode value =
+                    container.isArray()
+                            ? container.get(index(container.size()))
+                            : container.get(path.last());
+            return value == null ? NullNode.getInstance() : value;
+        }
+
+        void set(JsonNode value) {
+            if (container instanceof ArrayNode array) {
+                array.set(index(array.size()), value);
+            } else {
+                ((ObjectNode) container).set(path.last(), value);
+            }
+        }
+
+        void add(JsonNode value) {
+            if (container instanceof ArrayNode array) {
+                array.insert(
+                        path.last().equals("-") ? array.size() : index(array.size() + 1), value);
+            } else {
+                set(value);
+            }
+        }
+
+        JsonNode remove() {
+            if (container instanceof ArrayNode array) {
+                return array.remove(index(array.size()));
+            }
+            if (!container.has(path.last())) {
+                throw failure(
+                        "Unable to remove nonexistent key: " + path.last() + ": missing value");
+            }
+            return ((ObjectNode) container).remove(path.last());
+        }
+
+        private int index(int positions) {
+            int index = JsonPointer.index(path.last(), positions);
+            if (index < 0) {
+                throw failure(
+                        "Unable to access invalid index: "
+                                + path.last()
+                                + ": invalid index referenced");
+            }
+            return index;
+        }
+
+        private ApiException failure(String reason) {
+            return ApiException.unprocessable(
+                    "error in %s for path: '%s': %s".formatted(operation, path.text(), reason));
+        }
     }
 }

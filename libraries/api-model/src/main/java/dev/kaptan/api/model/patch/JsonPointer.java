@@ -1,73 +1,60 @@
 package dev.kaptan.api.model.patch;
 
-import dev.kaptan.api.model.status.ApiException;
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * A JSON Pointer (<a href="https://www.rfc-editor.org/rfc/rfc6901">RFC 6901</a>), with JSON Patch's
- * rules for array indexes.
+ * A JSON Pointer (<a href="https://www.rfc-editor.org/rfc/rfc6901">RFC 6901</a>) as upstream reads
+ * it: text before the first slash is ignored, and a negative index counts from the end.
  */
 record JsonPointer(String text, List<String> tokens) {
 
     static JsonPointer parse(String text) {
-        if (text.isEmpty()) {
-            return new JsonPointer(text, List.of());
-        }
-        if (text.charAt(0) != '/') {
-            throw ApiException.badRequest(
-                    "json patch: path must start with a slash: \"" + text + "\"");
-        }
-        var tokens = new ArrayList<String>();
-        for (String token : text.substring(1).split("/", -1)) {
-            tokens.add(token.replace("~1", "/").replace("~0", "~"));
-        }
-        return new JsonPointer(text, List.copyOf(tokens));
+        return new JsonPointer(
+                text,
+                Arrays.stream(text.split("/", -1))
+                        .skip(1)
+                        .map(token -> token.replace("~1", "/").replace("~0", "~"))
+                        .toList());
     }
 
     boolean isRoot() {
-        return tokens.isEmpty();
+        return text.isEmpty();
     }
 
     String last() {
         return tokens.getLast();
     }
 
-    JsonPointer parent() {
-        return new JsonPointer(
-                text.substring(0, text.lastIndexOf('/')), tokens.subList(0, tokens.size() - 1));
-    }
-
-    /** Returns whether this pointer equals {@code other} or points inside it. */
-    boolean isWithin(JsonPointer other) {
-        return tokens.size() >= other.tokens.size()
-                && tokens.subList(0, other.tokens.size()).equals(other.tokens);
-    }
-
-    /** Returns the value at this pointer, or a {@code MissingNode} if it is absent. */
-    JsonNode resolve(JsonNode document) {
+    /** Returns the object or array that the last token refers into, or null if there is none. */
+    @Nullable JsonNode container(JsonNode document) {
+        if (tokens.isEmpty()) {
+            return null;
+        }
         JsonNode node = document;
-        for (String token : tokens) {
+        for (String token : tokens.subList(0, tokens.size() - 1)) {
             node = node instanceof ArrayNode array ? element(array, token) : node.path(token);
         }
-        return node;
+        return node.isContainer() ? node : null;
     }
 
     private static JsonNode element(ArrayNode array, String token) {
-        int index = index(token);
+        int index = index(token, array.size());
         return index < 0 ? MissingNode.getInstance() : array.path(index);
     }
 
-    /** Parses an array index without a sign or leading zeros, or returns -1. */
-    static int index(String token) {
-        if (!token.matches("0|[1-9][0-9]{0,8}")) {
+    /** Returns which of {@code positions} positions a token selects, or -1 if it selects none. */
+    static int index(String token, int positions) {
+        if (!token.matches("[+-]?0*[0-9]{1,9}")) {
             return -1;
         }
-        return Integer.parseInt(token);
+        int index = Integer.parseInt(token);
+        return index >= positions || index < -positions ? -1 : Math.floorMod(index, positions);
     }
 }

@@ -31,10 +31,10 @@ class JsonPatchTest {
                 "{'a':{'x':1,'y':2},'b':{}}|[{'op':'move','from':'/a/x','path':'/b/z'}]|{'a':{'y':2},'b':{'z':1}}",
                 "{'f':[1,2,3]}|[{'op':'move','from':'/f/0','path':'/f/2'}]|{'f':[2,3,1]}",
                 "{'a':{'x':1}}|[{'op':'copy','from':'/a','path':'/b'}]|{'a':{'x':1},'b':{'x':1}}",
-                "{'a':1.0}|[{'op':'test','path':'/a','value':1}]|{'a':1.0}",
+                "{'a':1.5}|[{'op':'test','path':'/a','value':1.5}]|{'a':1.5}",
                 "{'a~/b':1}|[{'op':'test','path':'/a~0~1b','value':1}]|{'a~/b':1}",
                 "{'f':[1]}|[{'op':'add','path':'/f/-','value':2}]|{'f':[1,2]}",
-                "{}|[{'op':'add','path':'','value':{'x':1}}]|{'x':1}",
+                "{}|[{'op':'replace','path':'','value':{'x':1}}]|{'x':1}",
             })
     void appliesTheRfcExamples(String document, String patch, String expected) {
         JsonNode before = json(document);
@@ -43,16 +43,21 @@ class JsonPatchTest {
         assertThat(before).as("the input stays as it is").isEqualTo(json(document));
     }
 
-    /** RFC 6902, section 4.3: the target of {@code replace} must exist. */
-    @Test
-    void replaceAddsAMissingKeyOnlyForAdmission() {
-        String patch = "[{'op':'replace','path':'/a/b','value':1}]";
-        assertRejected("{'a':{}}", patch, "doc is missing key: /a/b");
-
-        assertThat(JsonPatch.applyWebhookPatch(json("{'a':{}}"), json(patch)))
-                .isEqualTo(json("{'a':{'b':1}}"));
-        assertThat(JsonPatch.applyIfTestsPass(json("{'a':{}}"), json(patch)))
-                .isEqualTo(json("{'a':{'b':1}}"));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'a':{}}|[{'op':'replace','path':'/a/b','value':1}]|{'a':{'b':1}}",
+                "{}|[{'op':'replace','path':'/a'}]|{'a':null}",
+                "{}|[{'op':'copy','from':'/a','path':'/b'}]|{'b':null}",
+                "{'f':[1,2]}|[{'op':'replace','path':'/f/-1','value':3}]|{'f':[1,3]}",
+                "{'f':[1,2]}|[{'op':'add','path':'/f/-1','value':3}]|{'f':[1,2,3]}",
+                "{'f':[{'a':1}]}|[{'op':'remove','path':'/f/-1/a'}]|{'f':[{}]}",
+                "{'f':[1,2]}|[{'op':'remove','path':'ignored/f/01'}]|{'f':[1]}",
+            })
+    void departsFromTheRfcWhereUpstreamDoes(String document, String patch, String expected) {
+        assertThat(JsonPatch.apply(json(document), json(patch))).isEqualTo(json(expected));
     }
 
     @Test
@@ -85,11 +90,9 @@ class JsonPatchTest {
 
     @Test
     void rejectsOutOfRangeIndexes() {
+        assertRejected("{'f':[1]}", "[{'op':'add','path':'/f/3','value':1}]", "invalid index: 3");
         assertRejected(
-                "{'f':[1]}",
-                "[{'op':'add','path':'/f/3','value':1}]",
-                "invalid index referenced: 3");
-        assertRejected("{'f':[1]}", "[{'op':'replace','path':'/f/01','value':1}]", "missing value");
+                "{'f':[1]}", "[{'op':'replace','path':'/f/1','value':1}]", "invalid index: 1");
     }
 
     @Test

@@ -67,7 +67,7 @@ final class WebhookPatchApplier {
 
     private static ObjectNode patched(ObjectNode before, JsonNode patch) {
         try {
-            if (JsonPatch.applyWebhookPatch(before, patch) instanceof ObjectNode result) {
+            if (JsonPatch.apply(before, patch) instanceof ObjectNode result) {
                 return result;
             }
             throw new IllegalStateException("the patch result is not an object");

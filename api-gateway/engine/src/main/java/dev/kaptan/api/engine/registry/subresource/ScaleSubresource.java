@@ -36,6 +36,9 @@ import java.util.function.UnaryOperator;
 /** Serves the {@code autoscaling/v1} Scale subresource of all scalable kinds. */
 public final class ScaleSubresource {
 
+    /** The replica count that a patch sees if a custom resource has none, as upstream. */
+    private static final int UNSET = Integer.MIN_VALUE;
+
     private final Kind scaleKind;
     private final WritePipeline pipeline;
     private final ServerSideApplyHandler applying;
@@ -56,10 +59,10 @@ public final class ScaleSubresource {
     public ApiResponse serve(ServedResource resource, ScalePaths paths, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
         WriteTarget target = WriteTarget.of(resource, request);
-        var view = new ScaleView(paths);
+        var view = new ScaleView(paths, resource.kind().strategy().customSchema() != null);
         WriteResult result =
                 switch (request.info().verb()) {
-                    case "get" -> read(target);
+                    case "get" -> read(target, view);
                     case "update" -> replace(target, view, request);
                     case "patch" ->
                             ServerSideApplyHandler.isApplyRequest(request)
@@ -70,10 +73,14 @@ public final class ScaleSubresource {
         return encoder.object(200, scaleKind, view.of(result.object()), format, result.warnings());
     }
 
-    private static WriteResult read(WriteTarget target) {
+    private static WriteResult read(WriteTarget target, ScaleView view) {
         StoredObject stored = target.resource().read(target.key());
         if (stored == null) {
             throw target.notFound();
+        }
+        if (view.lacksReplicas(stored.object())) {
+            throw ApiException.internalError(
+                    new IllegalStateException(view.describeReplicas() + " does not exist"));
         }
         return new WriteResult(stored, false, List.of());
     }
@@ -85,15 +92,7 @@ public final class ScaleSubresource {
 
     private WriteResult patch(WriteTarget target, ScaleView view, ApiRequest request) {
         Patch patch = Patch.of(target.resource().kind(), request);
-        var validation = RequestBodyDecoder.validation(request);
-        return change(
-                target,
-                view,
-                old ->
-                        ObjectDecoder.check(
-                                scaleKind,
-                                patch.apply(view.of(old), scaleKind.schema()),
-                                validation));
+        return change(target, view, old -> patched(patch, view, old));
     }
 
     /**
@@ -139,6 +138,18 @@ public final class ScaleSubresource {
                         target, WriteScope.MAIN, view, UpdateFunction.ofExisting(target, change));
         warnings.addAll(result.warnings());
         return new WriteResult(result.stored(), false, List.copyOf(warnings));
+    }
+
+    private DecodedObject patched(Patch patch, ScaleView view, ObjectNode old) {
+        ObjectNode scale = view.of(old);
+        if (view.lacksReplicas(old)) {
+            Json.ensureObject(scale, "spec").put("replicas", UNSET);
+        }
+        DecodedObject patched = patch.apply(scaleKind, scale);
+        if (Json.at(patched.object(), "spec", "replicas").asLong(0) == UNSET) {
+            throw ApiException.badRequest(view.describeReplicas() + " cannot be empty");
+        }
+        return patched;
     }
 
     private static ObjectNode scaled(

@@ -17,10 +17,19 @@ import java.util.List;
 import java.util.Objects;
 
 /** Converts between an object and its {@code autoscaling/v1} Scale, for clients and admission. */
-record ScaleView(ScalePaths paths) implements AdmissionView {
+record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
 
     private static final List<String> COPIED =
             List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp");
+
+    /** Returns whether the object has no replica count. In a built-in kind, that means zero. */
+    boolean lacksReplicas(ObjectNode object) {
+        return custom && FieldPaths.at(object, paths.specReplicas()).isMissingNode();
+    }
+
+    String describeReplicas() {
+        return "the spec replicas field \".%s\"".formatted(paths.specReplicas());
+    }
 
     /** Returns the Scale of an object. */
     ObjectNode of(ObjectNode object) {

@@ -1,40 +1,56 @@
 package dev.kaptan.api.engine.registry.write;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.model.decode.FieldValidation;
+import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.patch.MergePatch;
 import dev.kaptan.api.model.patch.StrategicMergePatch;
-import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/** The parsed body of a PATCH request. */
-public sealed interface Patch {
+/** The parsed body of a PATCH request: a JSON patch, a merge patch or a strategic merge patch. */
+public final class Patch {
 
-    /** A JSON Patch (RFC 6902). */
-    record JsonPatchBody(JsonNode patch) implements Patch {}
+    private static final String JSON = "application/json-patch+json";
+    private static final String MERGE = "application/merge-patch+json";
+    private static final String STRATEGIC = "application/strategic-merge-patch+json";
 
-    /** A JSON Merge Patch (RFC 7396). */
-    record MergePatchBody(ObjectNode patch) implements Patch {}
+    private static final List<String> ACCEPTED =
+            List.of(JSON, MERGE, STRATEGIC, ServerSideApplyHandler.MEDIA_TYPE);
 
-    /** A strategic merge patch, which merges lists by key. */
-    record StrategicMergePatchBody(ObjectNode patch) implements Patch {}
+    private static final Set<String> OPERATION_FIELDS = Set.of("op", "path", "from", "value");
 
-    String STRATEGIC = "application/strategic-merge-patch+json";
+    private final String type;
+    private final JsonNode patch;
+    private final FieldValidation validation;
 
-    List<String> ACCEPTED =
-            List.of(
-                    "application/json-patch+json",
-                    "application/merge-patch+json",
-                    STRATEGIC,
-                    ServerSideApplyHandler.MEDIA_TYPE);
+    /** The unknown and duplicate fields of the patch itself. */
+    private final List<String> strictErrors;
+
+    private Patch(String type, byte[] body, FieldValidation validation) {
+        this.type = type;
+        this.patch = parse(body);
+        this.validation = validation;
+        if (!type.equals(JSON) && !patch.isObject()) {
+            throw ApiException.badRequest(
+                    "error decoding patch: json: cannot unmarshal into Go value of type"
+                            + " map[string]interface {}");
+        }
+        this.strictErrors = validation == FieldValidation.IGNORE ? List.of() : strictErrors(body);
+    }
 
     /**
      * Parses the body according to its media type. Custom resources do not support strategic merge
@@ -43,18 +59,13 @@ public sealed interface Patch {
      * @throws ApiException UnsupportedMediaType for an unsupported type; BadRequest for invalid
      *     JSON
      */
-    static Patch of(Kind kind, ApiRequest request) {
+    public static Patch of(Kind kind, ApiRequest request) {
         String type = RequestBodyDecoder.mediaType(request.contentType());
         List<String> accepted = accepted(kind);
         if (!accepted.contains(type)) {
             throw ApiException.unsupportedMediaType(accepted);
         }
-        return switch (type) {
-            case "application/json-patch+json" -> new JsonPatchBody(parse(request));
-            case "application/merge-patch+json" -> new MergePatchBody(object(request));
-            case STRATEGIC -> new StrategicMergePatchBody(object(request));
-            default -> throw new IllegalArgumentException("apply is served elsewhere");
-        };
+        return new Patch(type, request.body().read(), RequestBodyDecoder.validation(request));
     }
 
     private static List<String> accepted(Kind kind) {
@@ -63,39 +74,76 @@ public sealed interface Patch {
                 : ACCEPTED.stream().filter(each -> !each.equals(STRATEGIC)).toList();
     }
 
-    private static JsonNode parse(ApiRequest request) {
+    private static JsonNode parse(byte[] body) {
         try {
-            return Json.parse(request.body().read());
+            return Json.parse(body);
         } catch (MalformedBodyException e) {
             throw ApiException.badRequest("error decoding patch: " + e.getMessage());
         }
     }
 
-    private static ObjectNode object(ApiRequest request) {
-        if (parse(request) instanceof ObjectNode object) {
-            return object;
+    private List<String> strictErrors(byte[] body) {
+        String format = type.equals(JSON) ? "json patch %s field \"%s\"" : "%s field \"%s\"";
+        return Json.flaggedFields(body, unknownOperationFields()).stream()
+                .map(field ->
+                        format.formatted(field.duplicate() ? "duplicate" : "unknown", field.path()))
+                .toList();
+    }
+
+    private Set<String> unknownOperationFields() {
+        var unknown = new HashSet<String>();
+        for (int index = 0; patch.isArray() && index < patch.size(); index++) {
+            for (String name : patch.get(index).propertyNames()) {
+                if (!OPERATION_FIELDS.contains(name)) {
+                    unknown.add("[" + index + "]." + name);
+                }
+            }
         }
-        throw ApiException.badRequest(
-                "error decoding patch: json: cannot unmarshal into Go value of type"
-                        + " map[string]interface {}");
+        return unknown;
     }
 
     /**
-     * Returns the patched object without modifying either input.
+     * Patches an object, which is not modified, and decodes the result.
      *
-     * @throws ApiException BadRequest or Invalid if the patch cannot be applied
+     * @throws ApiException BadRequest or Invalid if the patch cannot be applied; Invalid if the
+     *     result is not an object of the kind
      */
-    default ObjectNode apply(ObjectNode object, Schema schema) {
-        JsonNode result =
-                switch (this) {
-                    case JsonPatchBody(JsonNode patch) -> JsonPatch.apply(object, patch);
-                    case MergePatchBody(ObjectNode patch) -> MergePatch.apply(object, patch);
-                    case StrategicMergePatchBody(ObjectNode patch) ->
-                            StrategicMergePatch.apply(object, patch, schema);
-                };
-        if (result instanceof ObjectNode patched) {
-            return patched;
+    public DecodedObject apply(Kind kind, ObjectNode object) {
+        DecodedObject decoded = decode(kind, patched(kind, object));
+        var warnings = new ArrayList<>(strictErrors);
+        warnings.addAll(decoded.warnings());
+        if (validation == FieldValidation.STRICT && !warnings.isEmpty()) {
+            throw invalid("strict decoding error: " + String.join(", ", warnings));
         }
-        throw ApiException.unprocessable("the patch result is not an object");
+        return new DecodedObject(decoded.object(), warnings);
+    }
+
+    private JsonNode patched(Kind kind, ObjectNode object) {
+        return switch (type) {
+            case JSON -> JsonPatch.apply(object, patch);
+            case MERGE -> MergePatch.apply(object, patch);
+            default -> StrategicMergePatch.apply(object, (ObjectNode) patch, kind.schema());
+        };
+    }
+
+    private DecodedObject decode(Kind kind, JsonNode result) {
+        if (!(result instanceof ObjectNode object)) {
+            throw invalid("the patch result is not an object");
+        }
+        try {
+            return ObjectDecoder.check(
+                    kind,
+                    object,
+                    validation == FieldValidation.IGNORE ? validation : FieldValidation.WARN);
+        } catch (ApiException e) {
+            throw invalid(
+                    e.status().message().replaceFirst("^.*? cannot be handled as a \\w+: ", ""));
+        }
+    }
+
+    private ApiException invalid(String reason) {
+        var errors = new FieldErrors();
+        errors.invalid("patch", patch.toString(), reason);
+        return ApiException.invalid("", "", "", errors.causes());
     }
 }

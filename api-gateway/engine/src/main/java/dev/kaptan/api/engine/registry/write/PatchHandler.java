@@ -6,8 +6,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.decode.FieldValidation;
-import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -44,7 +42,7 @@ public final class PatchHandler {
         }
         WriteTarget target = WriteTarget.of(resource, request);
         Patch patch = Patch.of(resource.kind(), request);
-        var validation = RequestBodyDecoder.validation(request);
+
         Set<String> warnings = new LinkedHashSet<>();
         WriteResult result =
                 pipeline.write(
@@ -54,21 +52,16 @@ public final class PatchHandler {
                                 target,
                                 old -> {
                                     warnings.clear();
-                                    return patched(target, patch, old, validation, warnings);
+                                    return patched(target, patch, old, warnings);
                                 }));
         warnings.addAll(result.warnings());
         return encoder.object(200, resource.kind(), result.object(), format, List.copyOf(warnings));
     }
 
     private static ObjectNode patched(
-            WriteTarget target,
-            Patch patch,
-            ObjectNode old,
-            FieldValidation validation,
-            Set<String> warnings) {
-        var kind = target.resource().kind();
-        ObjectNode result = patch.apply(old, kind.schema());
-        var checked = ObjectDecoder.check(kind, result, validation);
+            WriteTarget target, Patch patch, ObjectNode old, Set<String> warnings) {
+
+        var checked = patch.apply(target.resource().kind(), old);
         warnings.addAll(checked.warnings());
         ObjectNode object = checked.object();
         RequestBodyDecoder.alignNamespace(object, target);
@@ -77,6 +70,7 @@ public final class PatchHandler {
                     "the name of the object (%s) does not match the name on the URL (%s)"
                             .formatted(MetadataFields.name(object), target.name()));
         }
+        SystemMetadataGuard.requireUnpatchedUid(target, object, old);
         return object;
     }
 }

@@ -180,6 +180,9 @@ public final class ServerSideApplyHandler {
             ObjectNode live = old == null ? emptyObject() : old;
             Kind kind = target.resource().kind();
             ObjectNode merged = merged(live);
+            if (old != null) {
+                SystemMetadataGuard.requireUnpatchedUid(target, merged, old);
+            }
             if (!forbidden.isEmpty()) {
                 throw ApiException.badRequest(
                         "error strict decoding YAML: error converting YAML to JSON: yaml: unmarshal"

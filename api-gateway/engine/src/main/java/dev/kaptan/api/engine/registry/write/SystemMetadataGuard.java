@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.registry.write;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
+import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.JsonNode;
@@ -60,6 +61,16 @@ final class SystemMetadataGuard {
         }
         metadata.remove("selfLink");
         metadata.put("resourceVersion", Long.toString(old.revision()));
+    }
+
+    /** Rejects a patch that changes the UID. In an update, the UID is a precondition instead. */
+    static void requireUnpatchedUid(WriteTarget target, ObjectNode patched, ObjectNode old) {
+        String uid = MetadataFields.uid(patched);
+        if (!uid.isEmpty() && !uid.equals(MetadataFields.uid(old))) {
+            var errors = new FieldErrors();
+            errors.invalid("metadata.uid", uid, "field is immutable");
+            throw target.invalid(errors.causes());
+        }
     }
 
     private static void requireSameUid(WriteTarget target, JsonNode given, JsonNode actual) {
