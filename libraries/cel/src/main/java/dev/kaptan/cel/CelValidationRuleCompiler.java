@@ -1,5 +1,7 @@
 package dev.kaptan.cel;
 
+import dev.kaptan.api.model.custom.value.CorrelatedValue;
+import dev.kaptan.api.model.custom.value.StructuralSchema;
 import dev.kaptan.api.model.rule.CelRuleValidator;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
@@ -67,11 +69,14 @@ public final class CelValidationRuleCompiler implements ValidationRuleCompiler {
     @Override
     public CelRuleValidator compile(ObjectNode schema) {
         RuleTree rules = hasRules(schema) ? RuleTree.of(schema.deepCopy()) : null;
-        return rules == null
-                ? (object, old) -> ValidationResult.ACCEPTED
-                : (object, old) -> {
-                    RuleViolationCollector errors = RuleEvaluator.of(rules, object, old);
-                    return new ValidationResult(errors.causes(), errors.warnings());
-                };
+        if (rules == null) {
+            return (object, old) -> ValidationResult.ACCEPTED;
+        }
+        StructuralSchema structure = StructuralSchema.of(schema);
+        return (object, old) -> {
+            RuleViolationCollector errors =
+                    RuleEvaluator.of(rules, object, CorrelatedValue.of(structure, object, old));
+            return new ValidationResult(errors.causes(), errors.warnings());
+        };
     }
 }

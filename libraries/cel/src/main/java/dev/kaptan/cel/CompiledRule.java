@@ -49,8 +49,8 @@ record CompiledRule(
 
     private static ExpressionEnvironment environment(SchemaType type, boolean optional) {
         DeclaredType self = type.declared();
-        return new ExpressionEnvironment(
-                Map.of(SELF, self, OLD_SELF, optional ? DeclaredType.optional(self) : self));
+        return ExpressionEnvironment.forRules(
+                Map.of(SELF, self, OLD_SELF, optional ? DeclaredType.optional(self) : self), self);
     }
 
     private static CompiledRule compile(ValidationRule rule, ExpressionEnvironment environment) {

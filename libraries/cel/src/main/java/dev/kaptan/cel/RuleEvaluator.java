@@ -1,5 +1,6 @@
 package dev.kaptan.cel;
 
+import dev.kaptan.api.model.custom.value.CorrelatedValue;
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CostBudget;
@@ -10,10 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Evaluates a schema's rules against one object, within a shared cost budget. */
 final class RuleEvaluator {
@@ -31,22 +30,40 @@ final class RuleEvaluator {
         }
     }
 
+    /**
+     * How a value relates to the old object.
+     *
+     * @param own the value's pair, or null if it has no counterpart
+     * @param nearest its own pair, or else that of the nearest enclosing value that has one
+     */
+    private record Correlation(@Nullable CorrelatedValue own, @Nullable CorrelatedValue nearest) {
+        Correlation child(Function<CorrelatedValue, @Nullable CorrelatedValue> step) {
+            CorrelatedValue child = own == null ? null : step.apply(own);
+            return new Correlation(child, child == null ? nearest : child);
+        }
+
+        boolean isUnchanged() {
+            return nearest != null && nearest.isUnchanged();
+        }
+    }
+
     private final RuleViolationCollector errors = new RuleViolationCollector();
     private long remainingBudget = PER_OBJECT_BUDGET;
 
     private RuleEvaluator() {}
 
-    static RuleViolationCollector of(RuleTree rules, JsonNode object, @Nullable JsonNode old) {
+    static RuleViolationCollector of(
+            RuleTree rules, JsonNode object, @Nullable CorrelatedValue pair) {
         var run = new RuleEvaluator();
         try {
-            run.visit(rules, "", new CorrelatedValue(object, old, rules.type(), null), object);
+            run.visit(rules, "", new Correlation(pair, pair), object);
         } catch (BudgetExhaustedException exhaustedException) {
             // Skip the remaining rules. The budget error is already recorded.
         }
         return run.errors;
     }
 
-    private void visit(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+    private void visit(RuleTree tree, String path, Correlation correlation, JsonNode value) {
         if (value.isNull()) {
             return;
         }
@@ -56,16 +73,14 @@ final class RuleEvaluator {
         tree.allOf().forEach(more -> visit(more, path, correlation, value));
         RuleTree elements = tree.elements();
         if (value.isArray() && elements != null) {
-            visitList(tree, elements, path, correlation, value);
+            visitList(elements, path, correlation, value);
         } else if (value.isObject()) {
             visitObject(tree, path, correlation, value);
         }
     }
 
-    private void visitObject(
-            RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
-        boolean atomic = tree.schema().path("x-kubernetes-map-type").asString("").equals("atomic");
-        JsonNode old = atomic ? null : correlation.old();
+    private void visitObject(RuleTree tree, String path, Correlation correlation, JsonNode value) {
+
         RuleTree elements = tree.elements();
         for (var property : value.properties()) {
             String name = property.getKey();
@@ -73,69 +88,32 @@ final class RuleEvaluator {
             if (branch != null) {
                 String step =
                         elements != null ? "[" + name + "]" : path.isEmpty() ? name : "." + name;
-                JsonNode part = property.getValue();
                 visit(
                         branch,
                         path + step,
-                        new CorrelatedValue(
-                                part,
-                                old == null ? null : old.get(name),
-                                branch.type(),
-                                correlation),
-                        part);
+                        correlation.child(pair -> pair.field(name)),
+                        property.getValue());
             }
         }
     }
 
-    private void visitList(
-            RuleTree tree,
-            RuleTree elements,
-            String path,
-            CorrelatedValue correlation,
-            JsonNode list) {
-        Map<List<JsonNode>, JsonNode> before = new HashMap<>();
-        List<String> keys = mapKeys(tree);
-        JsonNode old = correlation.old();
-        if (!keys.isEmpty() && old != null) {
-            old.forEach(element -> before.put(key(element, keys), element));
-        }
-        int index = 0;
-        for (JsonNode element : list) {
-            JsonNode match = keys.isEmpty() ? null : before.get(key(element, keys));
+    private void visitList(RuleTree elements, String path, Correlation correlation, JsonNode list) {
+        for (int i = 0; i < list.size(); i++) {
+            int index = i;
             visit(
                     elements,
-                    path + "[" + index++ + "]",
-                    new CorrelatedValue(element, match, elements.type(), correlation),
-                    element);
+                    path + "[" + index + "]",
+                    correlation.child(pair -> pair.element(index)),
+                    list.get(index));
         }
     }
 
-    /**
-     * Returns a list's {@code x-kubernetes-list-map-keys}, or an empty list if it is not a map
-     * list.
-     */
-    private static List<String> mapKeys(RuleTree tree) {
-        return tree.schema().path("x-kubernetes-list-type").asString("").equals("map")
-                ? tree.schema()
-                        .path("x-kubernetes-list-map-keys")
-                        .valueStream()
-                        .map(JsonNode::asString)
-                        .toList()
-                : List.of();
-    }
-
-    private static List<JsonNode> key(JsonNode element, List<String> keys) {
-        var key = new ArrayList<JsonNode>();
-        keys.forEach(name -> key.add(element.path(name)));
-        return key;
-    }
-
-    private void applyAll(RuleTree tree, String path, CorrelatedValue correlation, JsonNode value) {
+    private void applyAll(RuleTree tree, String path, Correlation correlation, JsonNode value) {
         String type = tree.schema().path("type").asString("");
         if (remainingBudget <= 0) {
             stop(path, type, "validation " + OUT_OF_BUDGET);
         }
-        JsonNode old = correlation.old();
+        JsonNode old = correlation.own() == null ? null : correlation.own().old();
         Object self;
         Object oldSelf;
         try {
@@ -151,8 +129,8 @@ final class RuleEvaluator {
             } else if (oldSelf != null
                     || !rule.usesOldSelf()
                     || rule.declaration().isOldSelfOptional()) {
-                boolean ratcheted = !rule.usesOldSelf() && correlation.isUnchanged();
-                apply(tree, rule, path, value, variables(rule, self, oldSelf), ratcheted);
+
+                apply(tree, rule, path, value, variables(rule, self, oldSelf), correlation);
             }
         }
     }
@@ -174,7 +152,7 @@ final class RuleEvaluator {
             String path,
             JsonNode value,
             Map<String, Object> variables,
-            boolean ratcheted) {
+            Correlation correlation) {
         String type = tree.schema().path("type").asString("");
         String label = rule.declaration().label();
         try {
@@ -209,6 +187,7 @@ final class RuleEvaluator {
                 field == null || field.isEmpty()
                         ? path
                         : path.isEmpty() ? field : path + "." + field;
+        boolean ratcheted = !rule.usesOldSelf() && correlation.isUnchanged();
         errors.addViolation(
                 place, value, rule.declaration(), message(rule, variables, path, type), ratcheted);
     }

@@ -64,13 +64,12 @@ final class RuleExpressionValidator {
                             .child(".additionalProperties", values, true)
                             .perElement(schema.path("maxProperties")));
         }
-        boolean atomic = schema.path("x-kubernetes-map-type").asString("").equals("atomic");
+
         for (var property : schema.path("properties").properties()) {
             if (property.getValue() instanceof ObjectNode part) {
                 visit(
                         part,
-                        schemaLocation.child(
-                                ".properties[" + property.getKey() + "]", part, !atomic));
+                        schemaLocation.child(".properties[" + property.getKey() + "]", part, true));
             }
         }
         if (schema.path("items") instanceof ObjectNode items) {

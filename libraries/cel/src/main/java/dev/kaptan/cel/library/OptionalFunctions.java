@@ -2,6 +2,7 @@ package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CelValues;
+import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.MapValue;
 import dev.kaptan.cel.value.ObjectValue;
 import dev.kaptan.cel.value.OptionalValue;
@@ -9,6 +10,7 @@ import dev.kaptan.cel.value.OptionalValue;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The CEL functions for optional values and optional access. The evaluator implements {@code or}
@@ -44,7 +46,20 @@ public final class OptionalFunctions {
                 "(map(K, T), K) optional(T)",
                 "(optional(list(T)), int) optional(T)",
                 "(optional(map(K, T)), K) optional(T)");
+        library.declare("_[_]", "(optional(list(T)), int) optional(T)");
+        library.declare("_[_]", "(optional(map(K, T)), K) optional(T)");
+        library.add("optional.unwrap", OptionalFunctions::unwrap, "(list(optional(T))) list(T)");
+        library.add("unwrapOpt", OptionalFunctions::unwrap, "list(optional(T)).() list(T)");
         library.add("_?._", (in, budget) -> field(in[0], (String) in[1]));
+    }
+
+    private static Object unwrap(Object[] in, CostBudget budget) {
+        budget.chargeWork(CelValues.size(in[0]));
+        return ((List<?>) in[0])
+                .stream()
+                        .map(each -> ((OptionalValue) each).content())
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     /** Returns a list or map element as an optional, which is empty if it does not exist. */

@@ -8,8 +8,8 @@ import dev.cel.common.types.CelType;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Estimates the cost and result size of one call, with the formulas of cel-go and the Kubernetes
@@ -23,11 +23,7 @@ final class CallCostEstimator {
      * @param path its field path from a variable, such as {@code self.spec}; empty for a computed
      *     value
      */
-    record Operand(
-            List<String> path,
-            CelType type,
-            @Nullable CelExpr expression,
-            @Nullable CostRange size) {
+    record Operand(ValuePath path, CelType type, CelExpr expression, @Nullable CostRange size) {
         CostRange sizeOrUnknown() {
             return size == null ? CostRange.UNKNOWN : size;
         }
@@ -39,6 +35,9 @@ final class CallCostEstimator {
     private static final CostRange ADDRESS = new CostRange(4, 16);
 
     private static final int MAX_FORMAT_PATTERN_LENGTH = 128;
+
+    private static final int MAX_FORMAT_NAME_LENGTH = 64;
+    private static final long UNBOUNDED = CostRange.UNKNOWN.max();
 
     private final CostEstimator estimate;
     private final String function;
@@ -87,10 +86,7 @@ final class CallCostEstimator {
             case "string_to_bytes", "bytes_to_string" -> size(0).times(CHARACTER);
             case "in_list" -> size(1);
             case "add_string", "add_bytes" -> size(0).plus(size(1)).times(CHARACTER);
-            case "equals" ->
-                    arguments.getFirst().type().kind() == CelKind.OPAQUE
-                            ? CostRange.ONE
-                            : comparison();
+            case "equals" -> equality();
             case "not_equals",
                     "less_string",
                     "less_equals_string",
@@ -101,11 +97,87 @@ final class CallCostEstimator {
                     "greater_bytes",
                     "greater_equals_bytes" ->
                     comparison();
-            default ->
-                    function.equals("url") || function.equals("strings.quote")
-                            ? size(0).times(CHARACTER)
-                            : CostRange.ONE;
+            default -> globalFunction();
         };
+    }
+
+    private CostRange globalFunction() {
+        return switch (function) {
+            case "url",
+                    "jsonpatch.escapeKey",
+                    "strings.quote",
+                    "ip",
+                    "cidr",
+                    "isIP",
+                    "isCIDR",
+                    "quantity",
+                    "isQuantity",
+                    "semver",
+                    "isSemver" ->
+                    size(0).times(CHARACTER);
+            case "ip.isCanonical" -> size(0).times(2 * CHARACTER);
+            case "sets.contains", "sets.intersects" -> size(0).times(size(1)).plus(CostRange.ONE);
+            case "sets.equivalent" -> size(0).times(size(1)).times(2.0).plus(CostRange.ONE);
+            case "lists.range" -> allocation(CostRange.of(literal(0, UNBOUNDED)), 1);
+            default -> CostRange.ONE;
+        };
+    }
+
+    private CostRange equality() {
+        String type = arguments.getFirst().type().name();
+        if (!type.equals(arguments.getLast().type().name())) {
+            return comparison();
+        }
+        return switch (type) {
+            case "net.IP", "net.CIDR", "kubernetes.Quantity", "kubernetes.Semver" -> CostRange.ONE;
+            case "kubernetes.NamedFormat" ->
+                    new CostRange(1, MAX_FORMAT_NAME_LENGTH).times(CHARACTER);
+            case "kubernetes.URL" ->
+                    new CostRange(
+                                    1,
+                                    Objects.requireNonNullElse(
+                                                    arguments.getLast().size(), CostRange.ONE)
+                                            .max())
+                            .times(CHARACTER);
+            default -> comparison();
+        };
+    }
+
+    /** Returns the cost of a call that creates a list in so many steps. */
+    private static CostRange allocation(CostRange steps, double costPerStep) {
+        return steps.times(costPerStep).plus(CostRange.of(RuntimeCallCost.LIST_CALL));
+    }
+
+    /**
+     * Returns an argument that is an integer literal, but at least 0, or else {@code otherwise}.
+     */
+    private long literal(int argument, long otherwise) {
+        CelExpr expression = arguments.get(argument).expression();
+        return isInteger(expression) ? Math.max(0, expression.constant().int64Value()) : otherwise;
+    }
+
+    private static boolean isInteger(CelExpr expression) {
+        return expression.getKind() == Kind.CONSTANT
+                && expression.constant().getKind() == CelConstant.Kind.INT64_VALUE;
+    }
+
+    private CostRange slice(Operand list) {
+        return CostRange.of(literal(1, list.sizeOrUnknown().max()) - literal(0, 0));
+    }
+
+    private static CostRange pairs(Operand list) {
+        return list.sizeOrUnknown().times(list.sizeOrUnknown());
+    }
+
+    private static CostRange sorting(Operand keys) {
+        boolean text =
+                keys.type().parameters().stream()
+                        .map(CelType::kind)
+                        .anyMatch(kind ->
+                                kind == CelKind.STRING
+                                        || kind == CelKind.BYTES
+                                        || kind == CelKind.DYN);
+        return allocation(pairs(keys), text ? 2 + CHARACTER : 2);
     }
 
     private CostRange comparison() {
@@ -132,6 +204,16 @@ final class CallCostEstimator {
             case "validate" ->
                     size(0).times(CHARACTER)
                             .times(MAX_FORMAT_PATTERN_LENGTH * RuntimeCallCost.REGEX_CHARACTER);
+            case "fieldSelector", "labelSelector" -> RuntimeCallCost.selector(size(0));
+            case "slice" -> allocation(slice(on), 1);
+            case "reverse" -> allocation(size, 1);
+            case "flatten" ->
+                    allocation(
+                            size,
+                            arguments.isEmpty() ? 1 : CostRange.toDouble(literal(0, UNBOUNDED)));
+            case "distinct" -> allocation(pairs(on), 2);
+            case "sort" -> sorting(on);
+            case "@sortBy" -> sorting(arguments.getFirst());
             case "containsIP" -> ADDRESS.plus(ADDRESS).times(CHARACTER).plus(parsing());
             case "containsCIDR" ->
                     ADDRESS.plus(ADDRESS)
@@ -147,9 +229,7 @@ final class CallCostEstimator {
      * Returns the cost of parsing the first argument as an IP or CIDR; zero if it is not a string.
      */
     private CostRange parsing() {
-        return arguments.getFirst().type().kind() == CelKind.STRING
-                ? size(0).times(CHARACTER)
-                : CostRange.ZERO;
+        return overload.endsWith("(string) bool") ? size(0).times(CHARACTER) : CostRange.ZERO;
     }
 
     private CostRange perElement(Operand list) {
@@ -165,15 +245,19 @@ final class CallCostEstimator {
     }
 
     private CostRange elementSize(Operand list) {
-        var path = new ArrayList<>(list.path());
-        path.add("@items");
-        CostRange size = list.path().isEmpty() ? null : estimate.declaredSize(path);
+        CostRange size =
+                list.path().isEmpty()
+                        ? null
+                        : estimate.declaredSize(list.path().copy().child("@items"));
         return size == null ? CostRange.UNKNOWN : size;
     }
 
     private CostRange joined(Operand list) {
         CostRange count = list.sizeOrUnknown();
-        CostRange text = count.times(elementSize(list));
+        CostRange text =
+                list.type().parameters().isEmpty()
+                        ? CostRange.ZERO
+                        : count.times(elementSize(list));
         if (arguments.isEmpty()) {
             return text;
         }
@@ -194,29 +278,33 @@ final class CallCostEstimator {
                 case "split" -> new CostRange(0, splitLimit(size.max()));
                 case "join" -> joined(target);
                 case "find", "findAll" -> new CostRange(0, size.max());
+                case "slice" -> slice(target);
+                case "reverse", "flatten" -> size;
+                case "distinct", "sort" -> pairs(target);
+                case "@sortBy" -> pairs(arguments.getFirst());
                 default -> null;
             };
         }
+        // Where plain arithmetic is used, an unbounded size wraps around, as upstream.
         return switch (overload) {
             case "add_string", "add_bytes", "add_list" -> size(0).plus(size(1));
             case "conditional" -> size(1).union(size(2));
-            case "string_to_bytes" ->
-                    new CostRange(size(0).min(), CostRange.multiply(size(0).max(), 4));
+            case "string_to_bytes" -> new CostRange(size(0).min(), size(0).max() * 4);
             case "bytes_to_string" -> new CostRange(size(0).min() / 4, size(0).max());
             default ->
-                    function.equals("strings.quote")
-                            ? size(0).plus(size(0)).plus(CostRange.of(2))
-                            : null;
+                    switch (function) {
+                        case "strings.quote" ->
+                                new CostRange(size(0).min() + 2, size(0).max() * 2 + 2);
+                        case "url", "jsonpatch.escapeKey" -> size(0);
+                        case "lists.range" -> CostRange.of(literal(0, UNBOUNDED));
+                        default -> null;
+                    };
         };
     }
 
     private long splitLimit(long characters) {
-        CelExpr limit = arguments.size() < 2 ? null : arguments.get(1).expression();
-        return limit != null
-                        && limit.getKind() == Kind.CONSTANT
-                        && limit.constant().getKind() == CelConstant.Kind.INT64_VALUE
-                        && limit.constant().int64Value() >= 0
-                ? limit.constant().int64Value()
+        return arguments.size() > 1 && isInteger(arguments.get(1).expression())
+                ? arguments.get(1).expression().constant().int64Value()
                 : characters;
     }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Estimates an expression's minimum and maximum cost from the size bounds of its variables. The
@@ -42,21 +43,21 @@ final class CostEstimator {
 
     /** A variable of a comprehension. */
     private record ComprehensionVariable(
-            List<String> path, @Nullable CostRange size, @Nullable ElementSizes elementSizes) {}
+            ValuePath path, @Nullable CostRange size, @Nullable ElementSizes elementSizes) {}
 
     /** The initial value for {@code union}: its union with any range is that range. */
     private static final CostRange EMPTY_RANGE = new CostRange(-1, 0);
 
     private final CelAbstractSyntaxTree tree;
-    private final Map<String, DeclaredType> variables;
-    private final Map<Long, List<String>> paths = new HashMap<>();
+    private final Function<String, @Nullable DeclaredType> roots;
+    private final Map<Long, ValuePath> paths = new HashMap<>();
     private final Map<Long, CostRange> sizes = new HashMap<>();
     private final Map<Long, ElementSizes> contents = new HashMap<>();
     private final Map<String, ComprehensionVariable> locals = new HashMap<>();
 
-    CostEstimator(CelAbstractSyntaxTree tree, Map<String, DeclaredType> variables) {
+    CostEstimator(CelAbstractSyntaxTree tree, Function<String, @Nullable DeclaredType> roots) {
         this.tree = tree;
-        this.variables = variables;
+        this.roots = roots;
     }
 
     CostRange total() {
@@ -70,7 +71,10 @@ final class CostEstimator {
             case CALL -> call(expression, expression.call());
             case LIST -> list(expression, expression.list().elements());
             case MAP -> map(expression, expression.map());
-            case COMPREHENSION -> loop(expression, expression.comprehension());
+            case COMPREHENSION ->
+                    isBinding(expression.comprehension())
+                            ? binding(expression, expression.comprehension())
+                            : loop(expression, expression.comprehension());
             case STRUCT -> object(expression.struct());
             case CONSTANT, NOT_SET -> CostRange.ZERO;
         };
@@ -81,7 +85,9 @@ final class CostEstimator {
         ComprehensionVariable comprehensionVariable = locals.get(name);
         paths.put(
                 expression.id(),
-                comprehensionVariable == null ? List.of(name) : comprehensionVariable.path());
+                comprehensionVariable == null
+                        ? ValuePath.NONE.child(name)
+                        : comprehensionVariable.path());
         return CostRange.ONE;
     }
 
@@ -90,24 +96,15 @@ final class CostEstimator {
         if (select.testOnly()) {
             return operand;
         }
-        paths.put(expression.id(), childPath(path(select.operand()), select.field()));
+        paths.put(expression.id(), path(select.operand()).child(select.field()));
         CelKind kind = type(select.operand()).kind();
         boolean charged =
                 kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM;
         return charged ? operand.plus(CostRange.ONE) : operand;
     }
 
-    private static List<String> childPath(List<String> path, String step) {
-        if (path.isEmpty()) {
-            return path;
-        }
-        var longer = new ArrayList<>(path);
-        longer.add(step);
-        return longer;
-    }
-
-    private List<String> path(CelExpr expression) {
-        return paths.getOrDefault(expression.id(), List.of());
+    private ValuePath path(CelExpr expression) {
+        return paths.getOrDefault(expression.id(), ValuePath.NONE);
     }
 
     /** Returns the expression's type, or {@code dyn} if the type checker assigned none. */
@@ -147,12 +144,42 @@ final class CostEstimator {
         return sum;
     }
 
+    /** Returns whether the comprehension only declares a variable, as {@code optMap} does. */
+    private static boolean isBinding(CelComprehension loop) {
+        return loop.iterVar().equals(ExtensionMacros.UNUSED);
+    }
+
+    private CostRange binding(CelExpr expression, CelComprehension binding) {
+        CostRange sum = cost(binding.iterRange()).plus(cost(binding.accuInit()));
+        var outside = new HashMap<>(locals);
+        locals.put(binding.accuVar(), variable(binding.accuInit()));
+        sum = sum.plus(cost(binding.result()));
+        restore(outside);
+        copySizes(binding.result(), expression);
+        return sum;
+    }
+
+    private ComprehensionVariable variable(CelExpr value) {
+        return new ComprehensionVariable(path(value), size(value), contents(value));
+    }
+
+    private void restore(Map<String, ComprehensionVariable> scope) {
+        locals.clear();
+        locals.putAll(scope);
+    }
+
+    private void copySizes(CelExpr from, CelExpr to) {
+        remember(to, size(from));
+        ElementSizes held = contents(from);
+        if (held != null) {
+            contents.put(to.id(), held);
+        }
+    }
+
     private CostRange loop(CelExpr expression, CelComprehension loop) {
         CostRange sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
         var outside = new HashMap<>(locals);
-        CelExpr start = loop.accuInit();
-        ComprehensionVariable accumulator =
-                new ComprehensionVariable(path(start), size(start), contents(start));
+        ComprehensionVariable accumulator = variable(loop.accuInit());
         locals.put(loop.accuVar(), accumulator);
         boolean list = type(loop.iterRange()).kind() == CelKind.LIST;
         if (loop.iterVar2().isEmpty()) {
@@ -162,12 +189,10 @@ final class CostEstimator {
             declare(loop.iterVar2(), loop.iterRange(), list ? "@items" : "@values", true);
         }
         CostRange step = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
-        locals.clear();
-        locals.putAll(outside);
+        restore(outside);
         locals.put(loop.accuVar(), accumulator);
         sum = sum.plus(cost(loop.result()));
-        locals.clear();
-        locals.putAll(outside);
+        restore(outside);
         CostRange rounds = sizeOrUnknown(loop.iterRange());
         rememberResult(expression, loop, rounds);
         return sum.plus(rounds.times(step));
@@ -176,7 +201,7 @@ final class CostEstimator {
     private void declare(String name, CelExpr range, String step, boolean value) {
         ElementSizes held = contents(range);
         CostRange size = held == null ? null : value ? held.value() : held.key();
-        locals.put(name, new ComprehensionVariable(childPath(path(range), step), size, null));
+        locals.put(name, new ComprehensionVariable(path(range).child(step), size, null));
     }
 
     private void rememberResult(CelExpr expression, CelComprehension loop, CostRange rounds) {
@@ -195,14 +220,16 @@ final class CostEstimator {
     private CostRange call(CelExpr expression, CelCall call) {
         var arguments = new ArrayList<Operand>();
         var costs = new ArrayList<CostRange>();
+        if (call.function().equals("dyn")) {
+            CostRange argument = cost(call.args().getFirst());
+            copySizes(call.args().getFirst(), expression);
+            return argument.plus(CostRange.ONE);
+        }
         for (CelExpr argument : call.args()) {
             costs.add(cost(argument));
             arguments.add(operand(argument));
         }
-        if (call.function().equals("dyn")) {
-            remember(expression, size(call.args().getFirst()));
-            return costs.getFirst().plus(CostRange.ONE);
-        }
+
         CostRange targetCost = call.target().map(this::cost).orElse(CostRange.ZERO);
         Operand target = call.target().map(this::operand).orElse(null);
         joinContents(expression, call);
@@ -219,10 +246,11 @@ final class CostEstimator {
                 ElementSizes held = contents(call.args().getFirst());
                 size = held == null ? null : held.value();
                 String step = overload.equals("index_list") ? "@items" : "@values";
-                paths.put(expression.id(), childPath(path(call.args().getFirst()), step));
+                paths.put(expression.id(), path(call.args().getFirst()).child(step));
             }
+            size = size == null ? size(expression) : size;
         }
-        remember(expression, size == null ? size(expression) : size);
+        remember(expression, size);
         return targetCost.plus(own);
     }
 
@@ -260,7 +288,10 @@ final class CostEstimator {
     private @Nullable CostRange size(CelExpr expression) {
         CostRange known = sizes.get(expression.id());
         known = known == null ? literalSize(expression) : known;
-        known = known == null ? declaredSize(path(expression)) : known;
+        if (known == null) {
+            known = declaredSize(path(expression));
+            remember(expression, known);
+        }
         if (known != null) {
             return known;
         }
@@ -289,22 +320,8 @@ final class CostEstimator {
      * Returns the declared size range of the value at a path such as {@code self.spec}, or null if
      * it is unknown.
      */
-    @Nullable CostRange declaredSize(List<String> path) {
-        DeclaredType type = path.isEmpty() ? null : variables.get(path.getFirst());
-        if (type == null && path.size() == 1) {
-            // The identifier is a type name, such as int in type(self) == int.
-            return CostRange.ZERO;
-        }
-        for (int index = 1; index < path.size() && type != null; index++) {
-            type =
-                    switch (path.get(index)) {
-                        case "@items", "@values" -> type.element();
-                        case "@keys" ->
-                                type.kind() == DeclaredType.Kind.MAP ? DeclaredType.KEY : null;
-                        default -> type.fields().get(path.get(index));
-                    };
-        }
-        return type == null ? null : new CostRange(0, type.maxSize());
+    @Nullable CostRange declaredSize(ValuePath path) {
+        return path.size(roots);
     }
 
     private static boolean isScalar(CelType type) {

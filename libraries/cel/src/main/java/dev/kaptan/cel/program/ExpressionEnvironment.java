@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** A CEL environment: declares variables and compiles expressions that use them. */
@@ -31,7 +32,9 @@ public final class ExpressionEnvironment {
 
     private static final Pattern NULL = Pattern.compile("\\bnull\\b");
 
-    private final Map<String, DeclaredType> variables;
+    /** Returns the type from which cost estimation follows a path that starts with a name. */
+    private final Function<String, @Nullable DeclaredType> sizeRoots;
+
     private final List<String> names;
     private final CelCompiler compiler;
 
@@ -41,12 +44,23 @@ public final class ExpressionEnvironment {
     private final @Nullable Map<String, CelType> objects;
 
     public ExpressionEnvironment(Map<String, DeclaredType> variables) {
-        this(variables, false, List.of());
+        this(variables, variables::get, false, List.of());
+    }
+
+    /**
+     * Creates an environment for the validation rules of a CRD. As upstream, it estimates sizes as
+     * if every path started at {@code self}: a type name, or an element of a computed list, is as
+     * large as {@code self}.
+     */
+    public static ExpressionEnvironment forRules(
+            Map<String, DeclaredType> variables, DeclaredType self) {
+        return new ExpressionEnvironment(variables, name -> self, false, List.of());
     }
 
     /** Creates an environment that also supports {@code cel.bind()}. */
     public static ExpressionEnvironment withBindings(Map<String, DeclaredType> variables) {
-        return new ExpressionEnvironment(variables, false, List.of(ExtensionMacros.bind()));
+        return new ExpressionEnvironment(
+                variables, variables::get, false, List.of(ExtensionMacros.bind()));
     }
 
     /**
@@ -54,12 +68,15 @@ public final class ExpressionEnvironment {
      * nested types such as {@code Object.spec}, and {@code JSONPatch}.
      */
     public static ExpressionEnvironment forPatches(Map<String, DeclaredType> variables) {
-        return new ExpressionEnvironment(variables, true, List.of());
+        return new ExpressionEnvironment(variables, variables::get, true, List.of());
     }
 
     private ExpressionEnvironment(
-            Map<String, DeclaredType> variables, boolean patches, List<CelMacro> macros) {
-        this.variables = Map.copyOf(variables);
+            Map<String, DeclaredType> variables,
+            Function<String, @Nullable DeclaredType> sizeRoots,
+            boolean patches,
+            List<CelMacro> macros) {
+        this.sizeRoots = sizeRoots;
         this.names = List.copyOf(variables.keySet());
         var objects = new HashMap<String, CelType>();
         var builder =
@@ -115,7 +132,7 @@ public final class ExpressionEnvironment {
                     names,
                     used(tree),
                     typeName(tree.getResultType()),
-                    new CostEstimator(tree, variables).total());
+                    new CostEstimator(tree, sizeRoots).total());
         } catch (CelException e) {
             throw new CompileException(CompileException.INSTANTIATION + e.getMessage());
         } catch (CelValidationException | IllegalArgumentException e) {

@@ -20,6 +20,11 @@ final class ExtensionMacros {
     /** The function that adds an entry to the map that a comprehension builds. */
     static final String INSERT = "@insert";
 
+    /** The iteration variable of a comprehension that only declares its accumulator. */
+    static final String UNUSED = "#unused";
+
+    private static final String UNSORTED = "@unsorted";
+
     private static final String ACCUMULATOR = "@result";
 
     private ExtensionMacros() {}
@@ -29,6 +34,7 @@ final class ExtensionMacros {
                 CelMacro.newReceiverMacro("all", 3, ExtensionMacros::all),
                 CelMacro.newReceiverMacro("exists", 3, ExtensionMacros::exists),
                 CelMacro.newReceiverMacro("existsOne", 3, ExtensionMacros::existsOne),
+                CelMacro.newReceiverMacro("exists_one", 3, ExtensionMacros::existsOne),
                 CelMacro.newReceiverMacro("transformList", 3, ExtensionMacros::transformList),
                 CelMacro.newReceiverMacro("transformList", 4, ExtensionMacros::transformList),
                 CelMacro.newReceiverMacro("transformMap", 3, ExtensionMacros::transformMap),
@@ -61,7 +67,7 @@ final class ExtensionMacros {
         }
         return Optional.of(
                 factory.fold(
-                        "#unused",
+                        UNUSED,
                         factory.newList(),
                         variable.ident().name(),
                         arguments.get(1),
@@ -203,7 +209,7 @@ final class ExtensionMacros {
         }
         CelExpr bound =
                 factory.fold(
-                        "#unused",
+                        UNUSED,
                         factory.newList(),
                         variable.ident().name(),
                         factory.newReceiverCall("value", factory.copy(target)),
@@ -228,13 +234,21 @@ final class ExtensionMacros {
         CelExpr keys =
                 factory.fold(
                         variable.ident().name(),
-                        factory.copy(target),
+                        factory.newIdentifier(UNSORTED),
                         ACCUMULATOR,
                         factory.newList(),
                         factory.newBoolLiteral(true),
                         factory.newGlobalCall(
                                 "_+_", accumulator, factory.newList(arguments.get(1))),
                         factory.newIdentifier(ACCUMULATOR));
-        return Optional.of(factory.newReceiverCall("@sortBy", target, keys));
+        return Optional.of(
+                factory.fold(
+                        UNUSED,
+                        factory.newList(),
+                        UNSORTED,
+                        target,
+                        factory.newBoolLiteral(false),
+                        factory.newIdentifier(UNSORTED),
+                        factory.newReceiverCall("@sortBy", factory.newIdentifier(UNSORTED), keys)));
     }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Computes the runtime cost of a call from its arguments, as upstream does. Unlike upstream, it
- * charges {@code join} by input size, because the result is not known yet.
+ * Computes the runtime cost of a call from its arguments, as upstream does. Where upstream measures
+ * the result, it predicts the size of the result.
  */
 @FunctionalInterface
 interface RuntimeCallCost {
@@ -17,6 +17,9 @@ interface RuntimeCallCost {
     double CHARACTER = 0.1;
     double REGEX_CHARACTER = 0.25;
     long AUTHORIZATION = 350_000;
+
+    /** The base cost of a call that creates a list. */
+    long LIST_CALL = 1 + ConstructionEvalNodes.LIST_COST;
 
     long of(Object[] arguments);
 
@@ -30,24 +33,60 @@ interface RuntimeCallCost {
             case "matches", "find", "findAll" ->
                     in -> text(1 + CelValues.size(in[0])) * regex(CelValues.size(in[1]));
             case "contains" -> in -> text(CelValues.size(in[0])) * text(CelValues.size(in[1]));
-            case "startsWith", "endsWith" -> in -> text(CelValues.size(in[1]));
-            case "bytes", "string", "format", "strings.quote" ->
-                    in -> isText(in[0]) ? text(CelValues.size(in[0])) : 1;
+
+            case "bytes" -> in -> in[0] instanceof String ? text(size(in)) : 1;
+            case "string" -> in -> in[0] instanceof BytesValue ? text(size(in)) : 1;
+            case "startsWith", "endsWith", "format", "strings.quote", "jsonpatch.escapeKey" ->
+                    in -> text(size(in));
             case "url", "lowerAscii", "upperAscii", "substring", "trim" -> in -> text(size(in));
             case "quantity", "isQuantity", "cidr", "isIP", "isCIDR", "ip", "semver", "isSemver" ->
                     in -> text(size(in));
             case "replace", "split", "ip.isCanonical" -> in -> text(2 * size(in));
-            case "join", "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
+            case "join" -> in -> text(2 * joinedSize(in));
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
                     in -> traversal(in[0]);
             case "sets.contains", "sets.intersects" ->
                     in -> 1 + CelValues.size(in[0]) * CelValues.size(in[1]);
             case "sets.equivalent" -> in -> 1 + 2 * CelValues.size(in[0]) * CelValues.size(in[1]);
-            case "distinct", "sort", "@sortBy", "reverse", "flatten", "slice" ->
-                    in -> 1 + CelValues.size(in[0]);
+            case "distinct", "sort", "@sortBy" -> in -> comparisons(in[in.length - 1]);
+            case "reverse" -> in -> LIST_CALL + size(in);
+            case "flatten" -> in -> LIST_CALL + size(in) * (in.length > 1 ? count(in[1]) : 1);
+            case "slice" -> in -> LIST_CALL + Math.clamp(count(in[2]) - count(in[1]), 0, size(in));
+            case "lists.range" -> in -> LIST_CALL + count(in[0]);
+            case "fieldSelector", "labelSelector" ->
+                    in -> selector(CostRange.of(CelValues.size(in[1]))).max();
             case "containsIP", "containsCIDR" -> in -> 4;
             case "check" -> in -> AUTHORIZATION;
             default -> in -> 1;
         };
+    }
+
+    /**
+     * Returns the cost of parsing a selector, in which every other character may be a requirement.
+     */
+    static CostRange selector(CostRange length) {
+        double requirement = ConstructionEvalNodes.LIST_COST + ConstructionEvalNodes.OBJECT_COST;
+        return CostRange.of(ConstructionEvalNodes.LIST_COST)
+                .plus(length.times(CHARACTER))
+                .plus(length.times(0.5).times(requirement));
+    }
+
+    private static long count(Object argument) {
+        return argument instanceof Long number ? Math.clamp(number, 0, Integer.MAX_VALUE) : 0;
+    }
+
+    /** Returns the cost of comparing every element of a list with every other. */
+    private static long comparisons(Object value) {
+        long size = CelValues.size(value);
+        boolean text = value instanceof List<?> list && size > 0 && isText(list.getFirst());
+        return LIST_CALL + (long) (size * size * (text ? 2 + CHARACTER : 2));
+    }
+
+    private static long joinedSize(Object[] in) {
+        long separators = in.length > 1 ? Math.max(0, size(in) - 1) * CelValues.size(in[1]) : 0;
+        return in[0] instanceof List<?> list
+                ? separators + list.stream().mapToLong(CelValues::size).sum()
+                : 0;
     }
 
     private static long size(Object[] in) {

@@ -38,6 +38,11 @@ public final class FieldNameEscaping {
 
     private FieldNameEscaping() {}
 
+    /** Returns whether the name is a CEL keyword, such as {@code namespace}. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name);
+    }
+
     /** Returns the escaped name, or null if CEL cannot access the property. */
     public static @Nullable String escape(String property) {
         if (RESERVED.contains(property)) {

@@ -9,10 +9,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Derives CEL types from schemas. As upstream, the size of a value without a declared maximum is
@@ -28,9 +30,12 @@ final class SchemaTypeReader {
 
     static @Nullable SchemaType read(ObjectNode schema, String name, boolean resource) {
         if (schema.path("x-kubernetes-int-or-string").asBoolean(false)) {
-            return simple(schema, DeclaredType.dynamic(MAX_STRING_BYTES));
+            return simple(
+                    schema,
+                    DeclaredType.dynamic(
+                            schema.has("maxLength") ? maxStringSize(schema) : MAX_STRING_BYTES));
         }
-        ObjectNode whole = resource ? withMetadata(schema) : schema;
+        ObjectNode whole = resource && !declaresMetadata(schema) ? withMetadata(schema) : schema;
         return switch (whole.path("type").asString("")) {
             case "array" -> list(whole, name);
             case "object" ->
@@ -102,8 +107,8 @@ final class SchemaTypeReader {
             if (field != null) {
                 fields.put(field, new Field(jsonName, type));
             }
-            if (jsonName.equals("namespace")) {
-                // Also expose "namespace" unescaped, so that rules can use either spelling.
+            if (FieldNameEscaping.isReserved(jsonName)) {
+                // Rules can use either spelling of a keyword.
                 fields.put(jsonName, new Field(jsonName, type));
             }
             if (required.contains(jsonName) && !part.has("default")) {
@@ -138,7 +143,8 @@ final class SchemaTypeReader {
                 ? MAX_STRING_BYTES
                 : schema.path("enum")
                         .valueStream()
-                        .mapToLong(value -> value.asString("").length())
+                        .mapToLong(
+                                value -> value.asString("").getBytes(StandardCharsets.UTF_8).length)
                         .max()
                         .orElse(0);
     }
@@ -162,5 +168,15 @@ final class SchemaTypeReader {
         metadata.withObject("properties").set("generateName", text);
         whole.set("properties", properties);
         return whole;
+    }
+
+    private static boolean declaresMetadata(ObjectNode schema) {
+        return Stream.of(
+                        "kind",
+                        "apiVersion",
+                        "metadata/properties/name",
+                        "metadata/properties/generateName")
+                .allMatch(field ->
+                        schema.at("/properties/" + field + "/type").asString("").equals("string"));
     }
 }

@@ -98,22 +98,9 @@ public final class CustomResourceSchema {
         return StructuralDefaulting.apply(root, object);
     }
 
-    /** Validates a new object, except for its metadata. */
-    public List<Cause> validateCreate(ObjectNode object) {
-        return check(object, null).causes();
-    }
-
     /**
-     * Validates an updated object, except for its metadata. Invalid values that did not change are
-     * accepted (ratcheting, KEP-4008), so this also works for status updates.
-     */
-    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
-        return check(object, old).causes();
-    }
-
-    /**
-     * Like {@link #validateCreate} and {@link #validateUpdate}, but also returns warnings for CEL
-     * rules that unchanged values violate.
+     * Validates an object, except for its metadata. An update may keep invalid values (ratcheting,
+     * KEP-4008); the CEL rules that they violate become warnings.
      *
      * @param old null for a new object
      */
@@ -121,6 +108,23 @@ public final class CustomResourceSchema {
         var fieldErrors = new FieldErrors();
         fieldErrors.addAll(SchemaValueValidator.validate(root, object, old, ""));
         fieldErrors.addAll(EmbeddedResourceValidation.validate(root, object, ""));
+        return checkListsAndRules(object, old, fieldErrors);
+    }
+
+    /** Like {@link #check}, for a write to the status subresource. */
+    public ValidationResult checkStatus(ObjectNode object, ObjectNode old) {
+        var fieldErrors = new FieldErrors();
+        StructuralSchema status = root.properties().get("status");
+        if (status != null && object.has("status")) {
+            fieldErrors.addAll(
+                    SchemaValueValidator.validate(
+                            status, object.get("status"), old.get("status"), "status"));
+        }
+        return checkListsAndRules(object, old, fieldErrors);
+    }
+
+    private ValidationResult checkListsAndRules(
+            ObjectNode object, @Nullable ObjectNode old, FieldErrors fieldErrors) {
         if (old == null || ListUniquenessValidation.validate(root, old, "").isEmpty()) {
             fieldErrors.addAll(ListUniquenessValidation.validate(root, object, ""));
         }

@@ -2,6 +2,7 @@ package dev.kaptan.api.model.kind;
 
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
+import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.schema.EnumValidation;
 import dev.kaptan.api.model.schema.SchemaDefaulting;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -13,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Runs the defaulting and validation steps of a write for any kind: metadata, then schema, then
@@ -39,18 +41,27 @@ public final class ObjectValidation {
         ObjectMetaValidation.validateCreate(
                 object, kind.namespaced(), kind.strategy()::validateName, errors);
         checkFinalizers(kind, object, errors);
-        checkSchema(kind, object, null, errors);
+        checkSchema(kind, object, null, errors, warnings -> {});
         errors.addAll(kind.strategy().validateCreate(object));
         checkRequired(kind, object, null, errors);
         return errors.causes();
     }
 
-    /** Validates an updated object. */
+    /** Validates an updated object and discards the warnings. */
     public static List<Cause> validateUpdate(Kind kind, ObjectNode object, ObjectNode old) {
+        return validateUpdate(kind, object, old, warnings -> {});
+    }
+
+    /**
+     * Validates an updated object. Reports the CEL rules that unchanged values violate to {@code
+     * warn}.
+     */
+    public static List<Cause> validateUpdate(
+            Kind kind, ObjectNode object, ObjectNode old, Consumer<List<String>> warn) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
         checkFinalizers(kind, object, errors);
-        checkSchema(kind, object, old, errors);
+        checkSchema(kind, object, old, errors, warn);
         errors.addAll(newErrors(kind, kind.strategy().validateUpdate(object, old), old));
         checkRequired(kind, object, old, errors);
         return errors.causes();
@@ -67,14 +78,23 @@ public final class ObjectValidation {
         return without(causes, kind.strategy().validateCreate(old));
     }
 
-    /** Validates a status update. */
+    /** Validates a status update and discards the warnings. */
     public static List<Cause> validateStatusUpdate(Kind kind, ObjectNode object, ObjectNode old) {
+        return validateStatusUpdate(kind, object, old, warnings -> {});
+    }
+
+    /**
+     * Validates a status update. Reports the CEL rules that unchanged values violate to {@code
+     * warn}.
+     */
+    public static List<Cause> validateStatusUpdate(
+            Kind kind, ObjectNode object, ObjectNode old, Consumer<List<String>> warn) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
         checkFinalizers(kind, object, errors);
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules != null) {
-            errors.addAll(rules.validateUpdate(object, old));
+            report(rules.checkStatus(object, old), errors, warn);
         }
         errors.addAll(kind.strategy().validateStatusUpdate(object, old));
         return errors.causes();
@@ -105,8 +125,18 @@ public final class ObjectValidation {
         return causes.stream().filter(cause -> !old.contains(cause)).toList();
     }
 
+    private static void report(
+            ValidationResult result, FieldErrors errors, Consumer<List<String>> warn) {
+        errors.addAll(result.causes());
+        warn.accept(result.warnings());
+    }
+
     private static void checkSchema(
-            Kind kind, ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+            Kind kind,
+            ObjectNode object,
+            @Nullable ObjectNode old,
+            FieldErrors errors,
+            Consumer<List<String>> warn) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
             List<Cause> unknown = enumErrors(kind, object);
@@ -115,8 +145,7 @@ public final class ObjectValidation {
                             ? unknown
                             : without(unknown, enumErrors(kind, old)));
         } else {
-            errors.addAll(
-                    old == null ? rules.validateCreate(object) : rules.validateUpdate(object, old));
+            report(rules.check(object, old), errors, warn);
         }
     }
 }

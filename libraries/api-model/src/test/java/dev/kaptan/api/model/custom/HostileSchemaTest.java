@@ -142,6 +142,6 @@ class HostileSchemaTest {
     }
 
     private static List<Cause> check(JsonNode schema, ObjectNode object) {
-        return custom(schema).validateCreate(object);
+        return custom(schema).check(object, null).causes();
     }
 }

@@ -87,7 +87,7 @@ class UpstreamCustomResourceValidationTest {
         GoValueNormalizer.normalizeNumbers(object);
         schema.prune(object);
         schema.applyDefaults(object);
-        List<Cause> causes = schema.validateCreate(object);
+        List<Cause> causes = schema.check(object, null).causes();
         if (row.path("code").asInt() == 201) {
             assertThat(causes).isEmpty();
             assertThat(

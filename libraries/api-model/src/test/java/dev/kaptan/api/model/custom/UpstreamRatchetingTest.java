@@ -73,7 +73,7 @@ class UpstreamRatchetingTest {
         old.set("spec", spec);
         ObjectNode changed = (ObjectNode) MergePatch.apply(old, row.path("mergePatch"));
         String message =
-                schema.validateUpdate(changed, old).stream()
+                schema.check(changed, old).causes().stream()
                         .filter(cause -> !cause.message().contains("some validation rules"))
                         .map(UpstreamRatchetingTest::text)
                         .collect(Collectors.joining(", "));

@@ -99,7 +99,7 @@ final class CrdKindFactory {
                 new CustomResourceStrategy(
                         new CustomResourceStorageConversion(versions, apiVersion),
                         versions.rulesOf(apiVersion),
-                        Json.at(version, "subresources").has("status"),
+                        version.path("subresources"),
                         deprecation(crd, version),
                         definitions);
         return new Kind(

@@ -7,6 +7,7 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StorageConversion;
+import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,26 +27,28 @@ final class CustomResourceStrategy implements KindStrategy {
     private final CustomResourceStorageConversion form;
     private final CustomResourceSchema rules;
     private final boolean hasStatus;
+    private final ScaleFieldValidation scale;
     private final String deprecation;
     private final CrdOpenApiSchemas definitions;
 
     /**
      * Creates the strategy.
      *
-     * @param hasStatus whether the status subresource is enabled
+     * @param subresources the subresources that the CRD version enables
      * @param deprecation the deprecation warning; empty if the version is not deprecated
      * @param definitions the definitions for OpenAPI documents
      */
     CustomResourceStrategy(
             CustomResourceStorageConversion form,
             CustomResourceSchema rules,
-            boolean hasStatus,
+            JsonNode subresources,
             String deprecation,
             CrdOpenApiSchemas definitions) {
         this.versions = form.versions();
         this.form = form;
         this.rules = rules;
-        this.hasStatus = hasStatus;
+        this.hasStatus = subresources.has("status");
+        this.scale = new ScaleFieldValidation(subresources.path("scale"));
         this.deprecation = deprecation;
         this.definitions = definitions;
     }
@@ -122,6 +125,21 @@ final class CustomResourceStrategy implements KindStrategy {
         } else {
             object.set(field, value);
         }
+    }
+
+    @Override
+    public List<Cause> validateCreate(ObjectNode object) {
+        return scale.validate(object);
+    }
+
+    @Override
+    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
+        return scale.validate(object);
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
+        return scale.validateStatus(object);
     }
 
     @Override

@@ -4,10 +4,7 @@ import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.Status;
-import dev.kaptan.api.model.status.Status.Details;
 
-import java.util.List;
 import java.util.function.Predicate;
 
 /** Rejects new objects whose CRD is being deleted. */
@@ -31,13 +28,11 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
         if (request.operation() == Operation.CREATE
                 && kind.strategy() instanceof CustomResourceStrategy
                 && terminating.test(kind.qualifiedResource())) {
-            throw ApiException.of(
-                    new Status(
-                            Status.FAILURE,
-                            "create not allowed while custom resource definition is terminating",
-                            "MethodNotAllowed",
-                            new Details("", kind.group(), kind.plural(), "", List.of(), 0),
-                            405));
+            throw ApiException.forbidden(
+                    kind.group(),
+                    kind.plural(),
+                    request.name(),
+                    "create not allowed while custom resource definition is terminating");
         }
     }
 }

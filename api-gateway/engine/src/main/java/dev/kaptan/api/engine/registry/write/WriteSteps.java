@@ -167,8 +167,12 @@ final class WriteSteps {
             return ObjectValidation.validateCreate(kind, object);
         }
         return switch (pendingWrite.writeScope()) {
-            case MAIN -> ObjectValidation.validateUpdate(kind, object, old);
-            case STATUS -> ObjectValidation.validateStatusUpdate(kind, object, old);
+            case MAIN ->
+                    ObjectValidation.validateUpdate(
+                            kind, object, old, pendingWrite.effects()::warn);
+            case STATUS ->
+                    ObjectValidation.validateStatusUpdate(
+                            kind, object, old, pendingWrite.effects()::warn);
             case SUBRESOURCE -> subresource(pendingWrite).validate(object, old);
             case AS_COMPUTED -> List.of();
         };

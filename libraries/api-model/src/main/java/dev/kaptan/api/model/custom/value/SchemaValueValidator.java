@@ -42,7 +42,7 @@ public final class SchemaValueValidator {
     public static List<Cause> validate(
             StructuralSchema schema, JsonNode value, @Nullable JsonNode old, String field) {
         var check = new SchemaValueValidator(field);
-        check.validateValue(schema, value, old, FieldPath.ROOT);
+        check.validateValue(schema, value, CorrelatedValue.of(schema, value, old), FieldPath.ROOT);
         if (check.validationBudget.isExhausted()) {
             check.location(FieldPath.ROOT).composite(ValidationBudget.EXCEEDED_MESSAGE);
         }
@@ -58,7 +58,10 @@ public final class SchemaValueValidator {
      * oneOf} alternatives fail, this number selects the one to report.
      */
     private int validateValue(
-            StructuralSchema schema, JsonNode value, @Nullable JsonNode old, FieldPath path) {
+            StructuralSchema schema,
+            JsonNode value,
+            @Nullable CorrelatedValue old,
+            FieldPath path) {
         if (!validationBudget.spend(1)) {
             return 0;
         }
@@ -67,7 +70,7 @@ public final class SchemaValueValidator {
         changed = false;
         int checks = validateConstraints(schema, value, old, path);
         if (fieldErrors.size() > before && old != null) {
-            if (!changed && JsonValueEquality.isEqual(value, old)) {
+            if (!changed && old.isUnchanged()) {
                 fieldErrors.truncate(before);
             } else {
                 changed = true;
@@ -78,7 +81,10 @@ public final class SchemaValueValidator {
     }
 
     private int validateConstraints(
-            StructuralSchema schema, JsonNode value, @Nullable JsonNode old, FieldPath path) {
+            StructuralSchema schema,
+            JsonNode value,
+            @Nullable CorrelatedValue old,
+            FieldPath path) {
         ValueConstraints rules = schema.rules();
         if (!ValueTypeValidation.hasExactType(schema, value)) {
             ValueTypeValidation.validate(schema, value, location(path));
@@ -117,14 +123,19 @@ public final class SchemaValueValidator {
     }
 
     private int validateElements(
-            StructuralSchema schema, JsonNode list, @Nullable JsonNode old, FieldPath path) {
+            StructuralSchema schema, JsonNode list, @Nullable CorrelatedValue old, FieldPath path) {
         int checks = 0;
         StructuralSchema items = schema.items();
         if (items != null) {
-            var before = ListElementCorrelator.of(schema, old);
+
             for (int i = 0; i < list.size(); i++) {
                 JsonNode element = list.get(i);
-                checks += validateValue(items, element, before.of(element, i), path.element(i));
+                checks +=
+                        validateValue(
+                                items,
+                                element,
+                                old == null ? null : old.element(i),
+                                path.element(i));
             }
         }
         ValueConstraints rules = schema.rules();
@@ -147,7 +158,10 @@ public final class SchemaValueValidator {
     }
 
     private int validateFields(
-            StructuralSchema schema, JsonNode object, @Nullable JsonNode old, FieldPath path) {
+            StructuralSchema schema,
+            JsonNode object,
+            @Nullable CorrelatedValue old,
+            FieldPath path) {
         ValueConstraints rules = schema.rules();
         int size = object.size();
         if (rules.minProperties() != null && size < rules.minProperties()) {
@@ -166,7 +180,7 @@ public final class SchemaValueValidator {
             String name = entry.getKey();
             StructuralSchema field = schema.field(name);
             if (field != null) {
-                JsonNode before = old == null ? null : old.get(name);
+                CorrelatedValue before = old == null ? null : old.field(name);
                 checks += validateValue(field, entry.getValue(), before, path.field(name));
             } else if (schema.closed()) {
                 location(path.field(name))
