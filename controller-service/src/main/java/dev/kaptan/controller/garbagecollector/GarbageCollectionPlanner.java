@@ -27,7 +27,9 @@ final class GarbageCollectionPlanner {
         if (live.isDeletingDependents()) {
             return awaitDependents(live, dependents);
         }
-        if (live.deleting() || live.owners().isEmpty()) {
+        if (live.deleting()
+                || live.owners().isEmpty()
+                || owners.containsValue(OwnerState.UNRESOLVABLE)) {
             return new GarbageCollectionStep.Keep();
         }
         return byOwners(live, dependents, owners);

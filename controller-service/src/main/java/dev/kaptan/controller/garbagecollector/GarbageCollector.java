@@ -15,6 +15,7 @@ import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Processes one object at a time: reads its state, plans, executes the plan. */
@@ -57,7 +58,7 @@ final class GarbageCollector {
     private void process(ObjectIdentity id) throws InterruptedException {
         var graphNode = cachedOrLive(id);
         if (graphNode == null) {
-            graph.remove(id.uid()).forEach(queue.get()::add);
+            graph.removeVirtual(id.uid()).forEach(queue.get()::add);
             return;
         }
         var dependents = graph.dependents(id.uid());
@@ -87,6 +88,7 @@ final class GarbageCollector {
         var states = new HashMap<String, OwnerState>();
         for (var owner : graphNode.owners()) {
             var id = OwnerGraph.idOf(owner, graphNode.id().namespace());
+            warnIfInOtherNamespace(graphNode.id(), id);
             try {
                 states.put(owner.getUid(), stateOf(id));
             } catch (InvalidNameException invalid) {
@@ -94,6 +96,7 @@ final class GarbageCollector {
                 states.put(owner.getUid(), OwnerState.SOLID);
                 warn(
                         graphNode.id(),
+                        "OwnerRefInvalidName",
                         "ownerRef of kind %s is ignored: %s"
                                 .formatted(id.kind(), invalid.getMessage()));
             }
@@ -101,7 +104,25 @@ final class GarbageCollector {
         return states;
     }
 
-    private void warn(ObjectIdentity id, String message) {
+    private void warnIfInOtherNamespace(ObjectIdentity dependent, ObjectIdentity owner) {
+        var known = graph.find(owner.uid());
+        if (known != null && !known.id().isVisibleFrom(dependent.namespace())) {
+            var namespace = Objects.requireNonNullElse(dependent.namespace(), "");
+            warn(
+                    dependent,
+                    "OwnerRefInvalidNamespace",
+                    "ownerRef [%s/%s, namespace: %s, name: %s, uid: %s] does not exist in namespace \"%s\""
+                            .formatted(
+                                    owner.apiVersion(),
+                                    owner.kind(),
+                                    namespace,
+                                    owner.name(),
+                                    owner.uid(),
+                                    namespace));
+        }
+    }
+
+    private void warn(ObjectIdentity id, String reason, String message) {
         var regarding =
                 new ObjectReferenceBuilder()
                         .withApiVersion(id.apiVersion())
@@ -110,7 +131,7 @@ final class GarbageCollector {
                         .withName(id.name())
                         .withUid(id.uid())
                         .build();
-        events.record(regarding, EventType.WARNING, "OwnerRefInvalidName", message);
+        events.record(regarding, EventType.WARNING, reason, message);
     }
 
     /**
@@ -119,8 +140,11 @@ final class GarbageCollector {
      */
     private OwnerState stateOf(ObjectIdentity owner) throws InterruptedException {
         var known = graph.find(owner.uid());
-        if (known != null && sameScope(known.id(), owner)) {
+        if (known != null && known.id().isNamedBy(owner)) {
             return known.isDeletingDependents() ? OwnerState.WAITING : OwnerState.SOLID;
+        }
+        if (client.lacksNamespace(owner)) {
+            return OwnerState.UNRESOLVABLE;
         }
         var metadata = client.get(owner);
         if (metadata == null) {
@@ -129,12 +153,6 @@ final class GarbageCollector {
         return OwnerGraphNode.of(owner, metadata).isDeletingDependents()
                 ? OwnerState.WAITING
                 : OwnerState.SOLID;
-    }
-
-    private static boolean sameScope(ObjectIdentity known, ObjectIdentity referred) {
-        return known.name().equals(referred.name())
-                && known.kind().equals(referred.kind())
-                && (known.namespace() == null || known.namespace().equals(referred.namespace()));
     }
 
     private void execute(OwnerGraphNode graphNode, GarbageCollectionStep step)

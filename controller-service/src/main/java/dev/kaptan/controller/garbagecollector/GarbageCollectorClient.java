@@ -48,20 +48,20 @@ final class GarbageCollectorClient {
      *     segment
      */
     @Nullable ObjectMeta get(ObjectIdentity id) throws InterruptedException {
-        var resource = resource(id);
-        if (resource.namespaced() && id.namespace() == null) {
-            // A cluster-scoped object cannot have a namespaced owner.
+        if (lacksNamespace(id) || isKnownAbsent(id)) {
             return null;
         }
-        if (isKnownAbsent(id)) {
-            return null;
-        }
-        var found = client.get(path(resource, id));
+        var found = client.get(path(id));
         if (found != null && found.getMetadata().getUid().equals(id.uid())) {
             return found.getMetadata();
         }
         rememberAbsent(id);
         return null;
+    }
+
+    /** Returns whether the kind is namespaced and the identity has no namespace to look in. */
+    boolean lacksNamespace(ObjectIdentity id) {
+        return resource(id).namespaced() && id.namespace() == null;
     }
 
     private synchronized boolean isKnownAbsent(ObjectIdentity id) {
@@ -83,10 +83,7 @@ final class GarbageCollectorClient {
     }
 
     private String path(ObjectIdentity id) {
-        return path(resource(id), id);
-    }
-
-    private static String path(ApiResource resource, ObjectIdentity id) {
+        var resource = resource(id);
         return resource.path(resource.namespaced() ? id.namespace() : null, id.name());
     }
 

@@ -27,7 +27,7 @@ public final class GarbageCollectorController implements ControlLoop {
     private final Controller<String> discoverer;
 
     public GarbageCollectorController(ControllerContext shared) {
-        var context = shared.of("generic-garbage-collector");
+        var context = shared.of("generic-garbage-collector", "garbage-collector-controller");
         var dynamic = new DynamicClient(context.client());
         var graph = new OwnerGraph();
         var resources = new OwnerKindMapper();

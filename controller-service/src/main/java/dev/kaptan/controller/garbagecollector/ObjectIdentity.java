@@ -28,6 +28,21 @@ record ObjectIdentity(
         return slash < 0 ? "" : apiVersion.substring(0, slash);
     }
 
+    /** Returns whether an owner reference with that identity can refer to this object. */
+    boolean isNamedBy(ObjectIdentity reference) {
+        return name.equals(reference.name)
+                && kind.equals(reference.kind)
+                && group().equals(reference.group())
+                && isVisibleFrom(reference.namespace);
+    }
+
+    /**
+     * Returns whether an object in that namespace, or a cluster-scoped one, may be owned by this.
+     */
+    boolean isVisibleFrom(@Nullable String dependentNamespace) {
+        return namespace == null || namespace.equals(dependentNamespace);
+    }
+
     @Override
     public String toString() {
         return kind + " " + (namespace == null ? "" : namespace + "/") + name;

@@ -35,6 +35,15 @@ final class OwnerGraph {
             var work = new LinkedHashSet<String>();
             unlink(before, now, work);
             link(now, work);
+            if (before == null) {
+                dependents(uid).stream()
+                        .filter(this::hasInvalidReference)
+                        .forEach(each -> work.add(each.id().uid()));
+            }
+            if ((before == null || !before.owners().equals(now.owners()))
+                    && hasInvalidReference(now)) {
+                work.add(uid);
+            }
             if (now.isDeletingDependents() && (before == null || !before.isDeletingDependents())) {
                 work.addAll(dependentsOf(uid));
                 work.add(uid);
@@ -47,6 +56,16 @@ final class OwnerGraph {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns whether a reference has the UID of an object that it does not otherwise describe. */
+    private boolean hasInvalidReference(OwnerGraphNode dependent) {
+        return dependent.owners().stream()
+                .anyMatch(reference -> {
+                    var owner = identify(reference.getUid());
+                    return owner != null
+                            && !owner.isNamedBy(idOf(reference, dependent.id().namespace()));
+                });
     }
 
     private void link(OwnerGraphNode now, Set<String> work) {
@@ -101,6 +120,20 @@ final class OwnerGraph {
             virtual.remove(uid);
             unlink(items.remove(uid), null, work);
             return work;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Removes a virtual owner that was not found, and returns its dependents. An informer may have
+     * seen the UID under another name in the meantime; that object stays.
+     */
+    Set<String> removeVirtual(String uid) {
+        lock.lock();
+        try {
+            virtual.remove(uid);
+            return new LinkedHashSet<>(dependentsOf(uid));
         } finally {
             lock.unlock();
         }

@@ -7,5 +7,7 @@ enum OwnerState {
     /** The owner is being deleted in the foreground and is waiting for its dependents. */
     WAITING,
     /** The owner does not exist, or was recreated with another UID. */
-    ABSENT
+    ABSENT,
+    /** The owner's kind is namespaced and the object is not, so the owner cannot be looked up. */
+    UNRESOLVABLE
 }
