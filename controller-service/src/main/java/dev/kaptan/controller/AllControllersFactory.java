@@ -38,6 +38,7 @@ import dev.kaptan.controller.servicecidr.ServiceCidrController;
 import dev.kaptan.controller.snapshot.SnapshotController;
 import dev.kaptan.controller.statefulset.StatefulSetController;
 import dev.kaptan.controller.tainteviction.TaintEvictionController;
+import dev.kaptan.controller.tokensecret.TokenSecretController;
 import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 
@@ -61,6 +62,10 @@ final class AllControllersFactory implements ControlLoopFactory {
                             "serviceaccount-controller",
                             (all, context) ->
                                     NamespaceDefaultsController.ofServiceAccounts(context)),
+                    new Entry(
+                            "serviceaccount-token-controller",
+                            (all, context) ->
+                                    new TokenSecretController(all.settings.rootCa(), context)),
                     new Entry(
                             "deployment-controller",
                             (all, context) -> new DeploymentController(context)),

@@ -188,4 +188,24 @@ class TokenTest {
         assertThat(Json.text(account, "metadata", "creationTimestamp"))
                 .isEqualTo(Clock.fixed(now.get(), ZoneOffset.UTC).instant().toString());
     }
+
+    @Test
+    void theTokenOfATokenSecretIsValidOnlyWhileTheSecretHoldsIt() {
+        var secrets = "/api/v1/namespaces/default/secrets";
+        cluster.post(
+                secrets,
+                """
+                {"metadata": {"name": "t", "annotations": {"kubernetes.io/service-account.name": "default"}},
+                 "type": "kubernetes.io/service-account-token"}\
+                """);
+        var request =
+                "\"expirationSeconds\":4294967296,\"boundObjectRef\":{\"kind\":\"Secret\",\"name\":\"t\"}";
+        var stored = token(request);
+        var secret = cluster.get(secrets + "/t");
+        secret.putObject("stringData").put("token", stored);
+        cluster.put(secrets + "/t", secret);
+
+        assertThat(userOf(stored)).isEqualTo("system:serviceaccount:default:default");
+        assertThatThrownBy(() -> userOf(token(request))).hasMessageContaining("does not match");
+    }
 }

@@ -3,22 +3,27 @@ package dev.kaptan.api.engine.authentication.token;
 import com.nimbusds.jwt.SignedJWT;
 
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +32,9 @@ import java.util.function.Predicate;
 
 /** Signs ServiceAccount tokens and verifies them, including the objects that they are bound to. */
 public final class ServiceAccountTokenService implements TokenAuthenticator {
+
+    /** The longest lifetime of a token, which is that of the tokens in Secrets. */
+    public static final long MAX_LIFETIME_SECONDS = 1L << 32;
 
     /** How long a token stays valid after its Pod's grace period ends, as in upstream. */
     private static final Duration LEEWAY = Duration.ofSeconds(60);
@@ -70,6 +78,7 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
         List<String> meant =
                 matchingAudiences(claims, audiences.isEmpty() ? List.of(issuer) : audiences);
         requireBoundObjectsExist(claims);
+        requireStoredCopy(claims, token);
         return new Identity(user(claims), meant);
     }
 
@@ -134,6 +143,27 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
             require("pods", namespace, claims.pod());
         } else if (claims.node() != null) {
             require("nodes", "", claims.node());
+        }
+    }
+
+    /** Revokes the token of a token Secret once the Secret holds another one (ADR 66). */
+    private void requireStoredCopy(TokenClaims claims, String token) {
+        BoundObjectRef secret = claims.secret();
+        if (secret == null
+                || Duration.between(claims.issuedAt(), claims.expiresAt()).toSeconds()
+                        < MAX_LIFETIME_SECONDS) {
+            return;
+        }
+        String encoded = Base64.getEncoder().encodeToString(token.getBytes(StandardCharsets.UTF_8));
+        Predicate<ObjectNode> valid =
+                object ->
+                        !Json.text(object, "type").equals("kubernetes.io/service-account-token")
+                                || Json.text(object, "data", "token").equals(encoded);
+        ServedResource secrets = resources.require("", "v1", "secrets");
+        StoredObject stored =
+                secrets.readCachedIf(secrets.key(claims.namespace(), secret.name()), valid);
+        if (stored == null || !valid.test(stored.object())) {
+            throw new InvalidTokenException("Token does not match server's copy");
         }
     }
 

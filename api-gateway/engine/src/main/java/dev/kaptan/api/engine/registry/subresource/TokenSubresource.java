@@ -37,7 +37,6 @@ public final class TokenSubresource {
 
     private static final long DEFAULT_SECONDS = 3600;
     private static final long MIN_SECONDS = 600;
-    private static final long MAX_SECONDS = 1L << 32;
 
     private final ServedResources resources;
     private final Kind requestKind;
@@ -127,7 +126,7 @@ public final class TokenSubresource {
         if (seconds < MIN_SECONDS) {
             throw invalid(seconds, "may not specify a duration less than 10 minutes");
         }
-        if (seconds > MAX_SECONDS) {
+        if (seconds > ServiceAccountTokenService.MAX_LIFETIME_SECONDS) {
             throw invalid(seconds, "may not specify a duration larger than 2^32 seconds");
         }
         return seconds;
