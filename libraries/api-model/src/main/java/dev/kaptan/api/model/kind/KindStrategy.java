@@ -114,6 +114,19 @@ public interface KindStrategy {
         return PropagationPolicy.BACKGROUND;
     }
 
+    /** Returns the warnings for a delete request that specifies no propagation policy. */
+    default List<String> defaultPropagationWarnings() {
+        return List.of();
+    }
+
+    /**
+     * Returns whether a terminating object has {@code deletionGracePeriodSeconds}. Upstream deletes
+     * Namespaces and CRDs by code of their own, which leaves it out.
+     */
+    default boolean recordsDeletionGracePeriod() {
+        return true;
+    }
+
     /** Upstream's {@code DeletionPropagation}. */
     enum PropagationPolicy {
         ORPHAN,

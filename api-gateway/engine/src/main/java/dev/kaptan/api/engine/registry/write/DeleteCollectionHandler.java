@@ -37,7 +37,13 @@ public final class DeleteCollectionHandler {
         page.objects().forEach(object -> delete(target, object, options));
         ObjectNode metadata = Json.object();
         metadata.put("resourceVersion", Long.toString(state.revision()));
-        return encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
+        var list = encoder.list(resource.kind(), resource.served(page.objects()), metadata, format);
+        return new ApiResponse.Document(
+                list.code(),
+                list.contentType(),
+                list.content(),
+                options.warnings(resource.kind()),
+                list.headers());
     }
 
     /** Deletes one listed object, unless it has been deleted in the meantime. */

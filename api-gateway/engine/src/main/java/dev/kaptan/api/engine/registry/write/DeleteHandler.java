@@ -12,6 +12,7 @@ import dev.kaptan.api.model.status.Status;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Serves delete requests for a single object. */
 public final class DeleteHandler {
@@ -30,10 +31,21 @@ public final class DeleteHandler {
         WriteTarget target = WriteTarget.of(resource, request);
         return switch (deletion.delete(target, options)) {
             case DeletionResult.Removed(ObjectNode last, List<String> warnings) ->
-                    gone(resource, last, format, warnings);
+                    gone(resource, last, format, withDefaults(resource, options, warnings));
             case DeletionResult.MarkedForDeletion(ObjectNode object, List<String> warnings) ->
-                    encoder.object(marked(options), resource.kind(), object, format, warnings);
+                    encoder.object(
+                            marked(options),
+                            resource.kind(),
+                            object,
+                            format,
+                            withDefaults(resource, options, warnings));
         };
+    }
+
+    private static List<String> withDefaults(
+            ServedResource resource, DeletionOptions options, List<String> warnings) {
+        return Stream.concat(options.warnings(resource.kind()).stream(), warnings.stream())
+                .toList();
     }
 
     private static int marked(DeletionOptions options) {

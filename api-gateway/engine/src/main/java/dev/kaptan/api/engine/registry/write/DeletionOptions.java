@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import dev.kaptan.api.model.protobuf.ProtobufDecoder;
 import dev.kaptan.api.model.status.ApiException;
@@ -97,6 +98,13 @@ public record DeletionOptions(
                         uid,
                         Long.toString(change.revision()),
                         dryRun);
+    }
+
+    /** Returns the kind's warnings about its default propagation policy, if that applies. */
+    List<String> warnings(Kind kind) {
+        return propagation == null && orphanDependents == null
+                ? kind.strategy().defaultPropagationWarnings()
+                : List.of();
     }
 
     /** Returns the JSON form that upstream sends to webhooks. */

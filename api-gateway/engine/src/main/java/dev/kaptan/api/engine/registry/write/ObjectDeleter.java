@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.registry.ConditionalWriteResult;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import dev.kaptan.api.model.status.ApiException;
@@ -18,6 +19,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Deletes objects immediately, or marks them for deletion if they have a grace period or
@@ -103,16 +105,37 @@ public final class ObjectDeleter {
     private record DeletionPlan(ObjectNode object, boolean gone) {}
 
     private DeletionPlan plan(Kind kind, DeletionOptions options, ObjectNode old) {
+        Long requested = options.gracePeriodSeconds();
+        if (requested != null && requested < 0) {
+            requested = 1L;
+        }
         ObjectNode object = old.deepCopy();
+        if (isGracePending(old, requested)) {
+            return new DeletionPlan(object, false);
+        }
         adjustFinalizers(kind, options, object);
-        Long grace = kind.strategy().gracePeriodSeconds(object, options.gracePeriodSeconds());
+        Long grace = kind.strategy().gracePeriodSeconds(object, requested);
         if (MetadataFields.isDeleting(object)) {
-            shortenGrace(object, options.gracePeriodSeconds());
+            shortenGrace(object, requested);
         } else {
-            mark(object, grace == null ? 0 : Math.min(grace, MAX_GRACE_SECONDS));
+            mark(kind, object, grace == null ? 0 : Math.min(grace, MAX_GRACE_SECONDS));
             kind.strategy().prepareForDeletion(object, old, clock.instant());
         }
-        return new DeletionPlan(object, FinalizationChecks.isComplete(kind, object));
+        boolean gone = FinalizationChecks.isComplete(kind, object);
+        // Only kinds with a grace period are marked before they are removed.
+        return new DeletionPlan(gone && grace == null ? old.deepCopy() : object, gone);
+    }
+
+    /** Returns whether a grace period is running that the request does not shorten. */
+    private static boolean isGracePending(ObjectNode object, @Nullable Long requested) {
+        long period = gracePeriod(object);
+        return MetadataFields.isDeleting(object)
+                && period > 0
+                && (requested == null || requested >= period);
+    }
+
+    private static long gracePeriod(ObjectNode object) {
+        return Json.at(object, "metadata", "deletionGracePeriodSeconds").asLong(0);
     }
 
     private static void adjustFinalizers(Kind kind, DeletionOptions options, ObjectNode object) {
@@ -126,17 +149,19 @@ public final class ObjectDeleter {
             case FOREGROUND -> finalizers.add(FOREGROUND);
             case BACKGROUND -> {}
         }
-        if (!finalizers.equals(before)) {
+        if (!Set.copyOf(finalizers).equals(Set.copyOf(before))) {
             MetadataFields.setFinalizers(object, finalizers);
         }
     }
 
-    private void mark(ObjectNode object, long graceSeconds) {
+    private void mark(Kind kind, ObjectNode object, long graceSeconds) {
         ObjectNode metadata = MetadataFields.of(object);
         metadata.put(
                 "deletionTimestamp",
                 MetadataFields.format(clock.instant().plusSeconds(graceSeconds)));
-        metadata.put("deletionGracePeriodSeconds", graceSeconds);
+        if (kind.strategy().recordsDeletionGracePeriod()) {
+            metadata.put("deletionGracePeriodSeconds", graceSeconds);
+        }
         long generation = metadata.path("generation").asLong(0);
         if (generation > 0) {
             metadata.put("generation", generation + 1);
@@ -144,17 +169,20 @@ public final class ObjectDeleter {
     }
 
     /** Shortens the grace period if a repeated delete request specifies a shorter one. */
-    private static void shortenGrace(ObjectNode object, @Nullable Long requested) {
-        ObjectNode metadata = MetadataFields.of(object);
-        long period = metadata.path("deletionGracePeriodSeconds").asLong(0);
+    private void shortenGrace(ObjectNode object, @Nullable Long requested) {
+        long period = gracePeriod(object);
         Instant end = MetadataFields.time(object, "deletionTimestamp");
         if (requested == null || requested >= period || end == null) {
             return;
         }
-        long seconds = Math.max(0, requested);
-        Instant start = end.minusSeconds(period);
-        metadata.put("deletionTimestamp", MetadataFields.format(start.plusSeconds(seconds)));
-        metadata.put("deletionGracePeriodSeconds", seconds);
+        Instant shortened = end.minusSeconds(period - requested);
+        Instant now = clock.instant();
+        // A period that is already over ends now. It stays above zero, which would force the
+        // deletion.
+        boolean over = shortened.isBefore(now);
+        MetadataFields.of(object)
+                .put("deletionTimestamp", MetadataFields.format(over ? now : shortened))
+                .put("deletionGracePeriodSeconds", over ? Math.min(requested, 1) : requested);
     }
 
     private ConditionalWriteResult attempt(

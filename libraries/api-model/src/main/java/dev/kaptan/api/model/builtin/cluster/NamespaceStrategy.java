@@ -58,6 +58,11 @@ public final class NamespaceStrategy implements KindStrategy {
     }
 
     @Override
+    public boolean recordsDeletionGracePeriod() {
+        return false;
+    }
+
+    @Override
     public void prepareForDeletion(ObjectNode namespace, ObjectNode old, Instant now) {
         Json.ensureObject(namespace, "status").put("phase", "Terminating");
     }

@@ -82,6 +82,11 @@ public final class CrdStrategy extends SpecStatusStrategy {
      * generation.
      */
     @Override
+    public boolean recordsDeletionGracePeriod() {
+        return false;
+    }
+
+    @Override
     public void prepareForDeletion(ObjectNode crd, ObjectNode old, Instant now) {
         KindStrategySupport.restoreMetadataField(crd, old, "generation");
         ObjectNode metadata = Json.ensureObject(crd, "metadata");

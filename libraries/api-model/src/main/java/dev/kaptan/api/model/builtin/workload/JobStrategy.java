@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -125,5 +126,18 @@ public final class JobStrategy extends SpecStatusStrategy {
             errors.requireNonNegative("status." + count, Json.at(job, "status", count).asLong(0));
         }
         return errors.causes();
+    }
+
+    @Override
+    public PropagationPolicy defaultPropagation() {
+        return PropagationPolicy.ORPHAN;
+    }
+
+    @Override
+    public List<String> defaultPropagationWarnings() {
+        return List.of(
+                "child pods are preserved by default when jobs are deleted; set"
+                        + " propagationPolicy=Background to remove them or set"
+                        + " propagationPolicy=Orphan to suppress this warning");
     }
 }
