@@ -29,7 +29,7 @@ class ControllerConfiguration {
 
     @Bean
     ComponentIdentity component() {
-        return new ComponentIdentity("controller-manager", "kube-controller-manager", "");
+        return new ComponentIdentity("kube-controller-manager", "kube-controller-manager", "");
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")

@@ -30,7 +30,7 @@ public class SchedulerConfiguration {
 
     @Bean
     ComponentIdentity component(SchedulerProperties properties) {
-        return new ComponentIdentity("scheduler", properties.schedulerName(), "");
+        return new ComponentIdentity("kube-scheduler", properties.schedulerName(), "");
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")

@@ -40,23 +40,25 @@ public final class KubernetesClientFactory {
     /**
      * Creates a client without contacting the server, so the server need not be running yet.
      *
-     * @param component the caller's name in the server's audit log, such as {@code scheduler}
+     * @param component the caller's name in the server's audit log, without the prefix {@code
+     *     kaptan-}
      * @throws UnusableCredentialsException if a file is missing or cannot be parsed; the message
      *     names the file
      */
     public static KubernetesClient open(Credentials credentials, String component) {
-        return open(credentials, component, new Interceptor() {});
+        return open(credentials, "kaptan-" + component, new Interceptor() {});
     }
 
     /**
      * Opens a client whose requests pass through an interceptor.
      *
+     * @param program the name in the User-Agent, which is also the default field manager
      * @throws UnusableCredentialsException if a file is missing or cannot be parsed
      */
     public static KubernetesClient open(
-            Credentials credentials, String component, Interceptor requests) {
+            Credentials credentials, String program, Interceptor requests) {
         var config = configure(credentials);
-        config.setUserAgent("kaptan-" + component + "/" + version());
+        config.setUserAgent(program + "/" + version());
         config.setOnlyHttpWatches(true);
         config.setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis());
         config.setRequestTimeout((int) REQUEST_TIMEOUT.toMillis());
