@@ -113,7 +113,7 @@ public final class TestPods {
     }
 
     public static PodInfo gated(PodInfo pod, String... gates) {
-        return stage(pod, new PodSchedulingState(null, false, false, List.of(gates), null));
+        return stage(pod, new PodSchedulingState(null, false, false, List.of(gates), null, 1));
     }
 
     public static PodInfo withSchedulerName(PodInfo pod, String schedulerName) {

@@ -25,6 +25,13 @@ final class AutoscalerPlanner {
     private static final String ACTIVE = "ScalingActive";
     private static final int DEFAULT_CPU_UTILIZATION = 80;
 
+    static final Condition SCALE_READ =
+            new Condition(
+                    ABLE,
+                    true,
+                    "SucceededGetScale",
+                    "the HPA controller was able to get the target's current scale");
+
     private final HorizontalPodAutoscalerSpec spec;
     private final ScaleTarget target;
     private final WallAndMonotonicTime now;
@@ -80,11 +87,7 @@ final class AutoscalerPlanner {
     private ScalingDecision plan(String namespace, MetricsClient source) {
         int min = minReplicas(spec);
         int max = spec.getMaxReplicas();
-        setCondition(
-                ABLE,
-                true,
-                "SucceededGetScale",
-                "the HPA controller was able to get the target's current scale");
+        conditions.put(ABLE, SCALE_READ);
         if (target.replicas() == 0 && min != 0) {
             setCondition(
                     ACTIVE,

@@ -43,13 +43,24 @@ final class AutoscalerStatusCalculator {
         return status.build();
     }
 
+    /** Returns a copy of the status in which these conditions are set. */
+    static HorizontalPodAutoscalerStatus with(
+            HorizontalPodAutoscaler autoscaler,
+            List<ScalingDecision.Condition> conditions,
+            Instant now) {
+        return before(autoscaler)
+                .edit()
+                .withConditions(conditions(autoscaler, conditions, now))
+                .build();
+    }
+
     private static HorizontalPodAutoscalerStatus before(HorizontalPodAutoscaler autoscaler) {
         var status = autoscaler.getStatus();
         return status == null ? new HorizontalPodAutoscalerStatus() : status;
     }
 
     /** Merges the desired conditions into the existing ones. */
-    static List<HorizontalPodAutoscalerCondition> conditions(
+    private static List<HorizontalPodAutoscalerCondition> conditions(
             HorizontalPodAutoscaler autoscaler,
             List<ScalingDecision.Condition> desired,
             Instant now) {

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSta
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
@@ -102,6 +103,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         if (text == null || text.isEmpty()) {
             return reportInvalidSelector(
                     autoscaler,
+                    scale,
                     "the HPA target's scale is missing a selector",
                     new ScalingDecision.WarningEvent("SelectorRequired", "selector is required"));
         }
@@ -113,7 +115,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                     "couldn't convert selector into a corresponding internal selector object: "
                             + malformed.getMessage();
             return reportInvalidSelector(
-                    autoscaler, why, new ScalingDecision.WarningEvent("InvalidSelector", why));
+                    autoscaler,
+                    scale,
+                    why,
+                    new ScalingDecision.WarningEvent("InvalidSelector", why));
         }
         overlaps.put(autoscaler, selector);
         var selected =
@@ -124,11 +129,15 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
     }
 
     private ReconcileResult reportInvalidSelector(
-            HorizontalPodAutoscaler autoscaler, String why, ScalingDecision.WarningEvent warning)
+            HorizontalPodAutoscaler autoscaler,
+            Scale scale,
+            String why,
+            ScalingDecision.WarningEvent warning)
             throws InterruptedException {
         overlaps.remove(autoscaler);
-        return reportUnscalable(
+        return reportInactive(
                 autoscaler,
+                scale,
                 new ScalingDecision.Condition("ScalingActive", false, "InvalidSelector", why),
                 warning);
     }
@@ -151,10 +160,30 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         var why =
                 "pods by selector %s are controlled by multiple HPAs: %s"
                         .formatted(target.selector(), names);
-        return reportUnscalable(
+        return reportInactive(
                 autoscaler,
+                scale,
                 new ScalingDecision.Condition("ScalingActive", false, "AmbiguousSelector", why),
                 new ScalingDecision.WarningEvent("AmbiguousSelector", why));
+    }
+
+    /** Reports that the scale was read, but that no replica count can be computed for its Pods. */
+    private ReconcileResult reportInactive(
+            HorizontalPodAutoscaler autoscaler,
+            Scale scale,
+            ScalingDecision.Condition condition,
+            ScalingDecision.WarningEvent warning)
+            throws InterruptedException {
+        context.events().warning(autoscaler, warning.reason(), warning.message());
+        context.events().warning(autoscaler, "FailedComputeMetricsReplicas", warning.message());
+        var status =
+                AutoscalerStatusCalculator.with(
+                        autoscaler,
+                        List.of(AutoscalerPlanner.SCALE_READ, condition),
+                        context.clock().instant());
+        status.setCurrentReplicas(Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0));
+        write(autoscaler, status);
+        return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
 
     private ReconcileResult reportUnscalable(
@@ -163,14 +192,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             ScalingDecision.WarningEvent warning)
             throws InterruptedException {
         context.events().warning(autoscaler, warning.reason(), warning.message());
-        var status =
-                autoscaler.getStatus() == null
-                        ? new HorizontalPodAutoscalerStatus()
-                        : autoscaler.getStatus().edit().build();
-        status.setConditions(
-                AutoscalerStatusCalculator.conditions(
+        write(
+                autoscaler,
+                AutoscalerStatusCalculator.with(
                         autoscaler, List.of(condition), context.clock().instant()));
-        write(autoscaler, status);
         return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
 

@@ -5,7 +5,6 @@ import dev.kaptan.controller.ownership.PodControl;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
-import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Builds the Pods of a DaemonSet. Each is pinned to its Node by node affinity, and the scheduler
@@ -37,12 +37,22 @@ final class DaemonPodFactory {
         return new PodBuilder(PodControl.podOf(set, template))
                 .editMetadata()
                 .addToLabels(HASH, hash)
+                .addToLabels(generationLabel(set))
                 .endMetadata()
                 .editSpec()
                 .withAffinity(pinned(template.getSpec().getAffinity(), node))
                 .withTolerations(tolerations(template.getSpec()))
                 .endSpec()
                 .build();
+    }
+
+    private static Map<String, String> generationLabel(DaemonSet set) {
+        var annotations = set.getMetadata().getAnnotations();
+        var generation =
+                annotations == null
+                        ? null
+                        : annotations.get("deprecated.daemonset.template.generation");
+        return generation == null ? Map.of() : Map.of("pod-template-generation", generation);
     }
 
     /** Returns the Node that a Pod is bound or pinned to, or null. */
@@ -66,26 +76,13 @@ final class DaemonPodFactory {
                 .orElse(null);
     }
 
-    /** Returns the template's affinity with every node selector term restricted to this Node. */
+    /** Returns the template's affinity with this Node as the only required node selector term. */
     private static Affinity pinned(@Nullable Affinity affinity, String node) {
         var field = new NodeSelectorRequirement(NAME, "In", List.of(node));
-        var terms = new ArrayList<NodeSelectorTerm>();
-        var given = affinity == null ? null : affinity.getNodeAffinity();
-        if (given != null && given.getRequiredDuringSchedulingIgnoredDuringExecution() != null) {
-            given
-                    .getRequiredDuringSchedulingIgnoredDuringExecution()
-                    .getNodeSelectorTerms()
-                    .stream()
-                    .map(term -> new NodeSelectorTermBuilder(term).withMatchFields(field).build())
-                    .forEach(terms::add);
-        }
-        if (terms.isEmpty()) {
-            terms.add(new NodeSelectorTermBuilder().withMatchFields(field).build());
-        }
         return (affinity == null ? new AffinityBuilder() : new AffinityBuilder(affinity))
                 .editOrNewNodeAffinity()
                 .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-                .withNodeSelectorTerms(terms)
+                .withNodeSelectorTerms(new NodeSelectorTermBuilder().withMatchFields(field).build())
                 .endRequiredDuringSchedulingIgnoredDuringExecution()
                 .endNodeAffinity()
                 .build();

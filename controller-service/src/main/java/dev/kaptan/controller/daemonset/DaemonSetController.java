@@ -53,7 +53,7 @@ public final class DaemonSetController implements ControlLoop {
         controller = context.controllers().controller("daemonset", WORKERS, this::reconcile);
         sets = context.informers().of(DaemonSet.class);
         nodes = context.informers().of(Node.class);
-        history = new ControllerRevisionHistory(context);
+        history = new ControllerRevisionHistory(context, DaemonPodFactory.HASH);
         pods =
                 new OwnedPodTracker<>(
                         context,
@@ -62,6 +62,7 @@ public final class DaemonSetController implements ControlLoop {
                         controller.queue());
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         nodes.handle(new NodeHandler());
+        history.onChange("DaemonSet", controller.queue());
     }
 
     @Override
@@ -94,7 +95,10 @@ public final class DaemonSetController implements ControlLoop {
         }
         boolean settled = pods.expectationsSatisfied(key);
         var owned = pods.claim(set);
-        var known = history.claim(set, set.getSpec().getSelector());
+        var known =
+                history.claim(set, set.getSpec().getSelector()).stream()
+                        .map(this::withHashLabel)
+                        .toList();
         var collisions = set.getStatus() == null ? null : set.getStatus().getCollisionCount();
         var newest =
                 history.ensureUpdateRevision(set, set.getSpec().getTemplate(), known, collisions);
@@ -119,9 +123,28 @@ public final class DaemonSetController implements ControlLoop {
         return wait == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(wait);
     }
 
+    /**
+     * Adds the hash label to a revision that lacks it. Earlier releases of Kaptan wrote the hash
+     * under the label of StatefulSets; the value is kept, because the Pods have it.
+     */
+    private ControllerRevision withHashLabel(ControllerRevision revision) {
+        var labels = revision.getMetadata().getLabels();
+        if (labels.containsKey(DaemonPodFactory.HASH)) {
+            return revision;
+        }
+        var hash = labels.getOrDefault(ControllerRevisions.HASH, revision.getMetadata().getName());
+        return context.client()
+                .resource(
+                        revision.edit()
+                                .editMetadata()
+                                .addToLabels(DaemonPodFactory.HASH, hash)
+                                .endMetadata()
+                                .build())
+                .update();
+    }
+
     private static String hash(ControllerRevision revision) {
-        return Objects.requireNonNullElse(
-                revision.getMetadata().getLabels().get(ControllerRevisions.HASH), "");
+        return revision.getMetadata().getLabels().getOrDefault(DaemonPodFactory.HASH, "");
     }
 
     private record SyncResult(PodWriteResult writeResult, @Nullable Duration left) {}

@@ -98,7 +98,9 @@ final class DeploymentPlanner {
         var progress = new RolloutProgressReporter(deploymentSnapshot, before, after);
         if (conditions) {
             RolloutTransitionConditions.add(deploymentSnapshot, after, steps);
-            if (!deploymentSnapshot.paused()) {
+            // The counts say nothing about a ReplicaSet that is yet to be created.
+            if (!deploymentSnapshot.paused()
+                    && steps.stream().noneMatch(DeploymentStep.Create.class::isInstance)) {
                 progress.updateConditions();
             }
         }

@@ -53,7 +53,7 @@ final class DeploymentStepExecutor {
             client.resource(set).create();
         } catch (KubernetesClientException rejected) {
             if (rejected.getCode() != HttpURLConnection.HTTP_CONFLICT || !alreadyCreated(set)) {
-                reportRejection(rejected);
+                reportRejection(set, rejected);
                 throw rejected;
             }
             return;
@@ -83,26 +83,27 @@ final class DeploymentStepExecutor {
         return ours;
     }
 
-    private void reportRejection(KubernetesClientException rejected) {
-        if (RolloutProgressReporter.deadline(deploymentSnapshot) == null
-                || rejected.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+    private void reportRejection(ReplicaSet set, KubernetesClientException rejected) {
+        if (rejected.getCode() == HttpURLConnection.HTTP_CONFLICT
+                || FailureMessage.isNamespaceTerminating(rejected)) {
             return;
         }
-        var status = DeploymentStatusCalculator.counts(deploymentSnapshot);
+        var message =
+                "Failed to create new replica set \"%s\": %s"
+                        .formatted(set.getMetadata().getName(), FailureMessage.of(rejected));
+        events.warning(deployment, "ReplicaSetCreateError", message);
+        var before = DeploymentStatusCalculator.currentStatus(deploymentSnapshot);
+        var status = before.edit().build();
         new DeploymentConditions(status, deploymentSnapshot.now())
                 .set(
                         RolloutProgressReporter.PROGRESSING,
                         "False",
                         "ReplicaSetCreateError",
-                        FailureMessage.of(rejected));
-        if (DeploymentStatusCalculator.differ(
-                DeploymentStatusCalculator.currentStatus(deploymentSnapshot), status)) {
+                        message);
+        if (RolloutProgressReporter.deadline(deploymentSnapshot) != null
+                && !status.equals(before)) {
             setStatus(status);
         }
-        events.warning(
-                deployment,
-                "ReplicaSetCreateError",
-                "Failed to create new replica set: " + FailureMessage.of(rejected));
     }
 
     private void scale(ReplicaSet set, int from) {
@@ -120,6 +121,7 @@ final class DeploymentStepExecutor {
                                 to > from ? "up" : "down", set.getMetadata().getName(), from, to));
     }
 
+    /** Writes through the status, as upstream does, so that the generation does not change. */
     private void setRevision(String revision) {
         deployment =
                 client.resource(
@@ -128,7 +130,7 @@ final class DeploymentStepExecutor {
                                         .addToAnnotations(DeploymentAnnotations.REVISION, revision)
                                         .endMetadata()
                                         .build())
-                        .update();
+                        .updateStatus();
     }
 
     private void setStatus(DeploymentStatus status) {

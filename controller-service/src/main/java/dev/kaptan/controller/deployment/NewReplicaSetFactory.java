@@ -39,7 +39,7 @@ final class NewReplicaSetFactory {
         return new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withNamespace(deployment.getMetadata().getNamespace())
-                .withName(deploymentSnapshot.name() + "-" + hash)
+                .withName(PodTemplateHash.name(deploymentSnapshot.name(), hash))
                 .withLabels(template.getMetadata().getLabels())
                 .withAnnotations(annotations)
                 .withOwnerReferences(OwnerReferences.controllerReference(deployment))

@@ -21,6 +21,7 @@ final class RolloutProgressReporter {
     static final String COMPLETE = "NewReplicaSetAvailable";
     static final String TIMED_OUT = "ProgressDeadlineExceeded";
     static final String PAUSED = "DeploymentPaused";
+    private static final String PROGRESSED = "has successfully progressed.";
 
     private final DeploymentSnapshot deploymentSnapshot;
     private final DeploymentStatus before;
@@ -51,13 +52,26 @@ final class RolloutProgressReporter {
         var current = conditions.find(PROGRESSING);
         return after.getReplicas().equals(after.getUpdatedReplicas())
                 && current != null
-                && COMPLETE.equals(current.getReason());
+                && COMPLETE.equals(current.getReason())
+                && !isOfEarlierRollout(current);
+    }
+
+    /**
+     * Returns whether the condition reports the completion of another ReplicaSet. The status write
+     * that follows the creation of a ReplicaSet may be lost to a conflict.
+     */
+    private boolean isOfEarlierRollout(@Nullable DeploymentCondition current) {
+        return current != null
+                && COMPLETE.equals(current.getReason())
+                && deploymentSnapshot.newest() != null
+                && String.valueOf(current.getMessage()).startsWith("ReplicaSet ")
+                && !message(PROGRESSED).equals(current.getMessage());
     }
 
     private void updateProgressing(@Nullable DeploymentCondition current) {
         if (isComplete(deploymentSnapshot, after)) {
-            conditions.set(PROGRESSING, "True", COMPLETE, message("has successfully progressed."));
-        } else if (hasProgressed()) {
+            conditions.renew(PROGRESSING, "True", COMPLETE, message(PROGRESSED));
+        } else if (hasProgressed() || isOfEarlierRollout(current)) {
             conditions.renew(PROGRESSING, "True", "ReplicaSetUpdated", message("is progressing."));
         } else if (hasTimedOut(current)) {
             conditions.set(PROGRESSING, "False", TIMED_OUT, message("has timed out progressing."));

@@ -35,8 +35,7 @@ public final class DisruptionController implements ControlLoop {
         pods = context.informers().of(Pod.class);
         scales = new ApiScaleFinder(context);
         budgets.handle(
-                InformerEventHandler.onAny(statusCalculator ->
-                        controller.queue().add(ObjectKey.of(statusCalculator))));
+                InformerEventHandler.onAny(budget -> controller.queue().add(ObjectKey.of(budget))));
         pods.handle(new PodHandler());
     }
 
@@ -51,25 +50,24 @@ public final class DisruptionController implements ControlLoop {
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
-        var statusCalculator = budgets.store().get(key);
-        if (statusCalculator == null) {
+        var budget = budgets.store().get(key);
+        if (budget == null) {
             return ReconcileResult.done();
         }
         var selected =
                 pods.store().inNamespace(key.requiredNamespace()).stream()
-                        .filter(pod -> selects(statusCalculator, pod))
+                        .filter(pod -> selects(budget, pod))
                         .toList();
         var result =
-                PdbStatusCalculator.compute(
-                        statusCalculator, selected, scales, context.clock().instant());
-        if (!result.status().equals(statusCalculator.getStatus())) {
+                PdbStatusCalculator.compute(budget, selected, scales, context.clock().instant());
+        if (!result.status().equals(budget.getStatus())) {
             context.client()
                     .resource(
-                            new PodDisruptionBudgetBuilder(statusCalculator)
+                            new PodDisruptionBudgetBuilder(budget)
                                     .withStatus(result.status())
                                     .build())
                     .updateStatus();
-            result.events().forEach(event -> record(statusCalculator, event));
+            result.events().forEach(event -> record(budget, event));
         }
         return result.requeueAfter() == null
                 ? ReconcileResult.done()
@@ -120,11 +118,24 @@ public final class DisruptionController implements ControlLoop {
         }
 
         private void enqueueBudgets(Pod pod) {
-            for (var statusCalculator :
-                    budgets.store().inNamespace(pod.getMetadata().getNamespace())) {
-                if (selects(statusCalculator, pod)) {
-                    controller.queue().add(ObjectKey.of(statusCalculator));
-                }
+            var selecting =
+                    budgets.store().inNamespace(pod.getMetadata().getNamespace()).stream()
+                            .filter(budget -> selects(budget, pod))
+                            .map(ObjectKey::of)
+                            .toList();
+            selecting.forEach(controller.queue()::add);
+            if (selecting.size() > 1) {
+                // Upstream updates only the budget that it names; its message is kept for those who
+                // search for it.
+                context.events()
+                        .warning(
+                                pod,
+                                "MultiplePodDisruptionBudgets",
+                                "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
+                                        .formatted(
+                                                pod.getMetadata().getNamespace(),
+                                                pod.getMetadata().getName(),
+                                                selecting.getFirst().name()));
             }
         }
     }

@@ -188,6 +188,7 @@ final class PdbStatusCalculator {
         int allowed = expectedPods.expected <= 0 ? 0 : Math.max(0, healthy - expectedPods.healthy);
         var status =
                 before().withCurrentHealthy(healthy)
+                        .withObservedGeneration(budget.getMetadata().getGeneration())
                         .withDesiredHealthy(expectedPods.healthy)
                         .withExpectedPods(expectedPods.expected)
                         .withDisruptionsAllowed(allowed)
@@ -199,13 +200,12 @@ final class PdbStatusCalculator {
 
     private PodDisruptionBudgetStatusBuilder before() {
         var status = budget.getStatus();
-        return (status == null
-                        ? new PodDisruptionBudgetStatusBuilder()
-                                .withCurrentHealthy(0)
-                                .withDesiredHealthy(0)
-                                .withExpectedPods(0)
-                        : new PodDisruptionBudgetStatusBuilder(status))
-                .withObservedGeneration(budget.getMetadata().getGeneration());
+        return status == null
+                ? new PodDisruptionBudgetStatusBuilder()
+                        .withCurrentHealthy(0)
+                        .withDesiredHealthy(0)
+                        .withExpectedPods(0)
+                : new PodDisruptionBudgetStatusBuilder(status);
     }
 
     private PodDisruptionBudgetStatus withCondition(
@@ -229,7 +229,7 @@ final class PdbStatusCalculator {
                         .withStatus(text)
                         .withReason(reason)
                         .withMessage(message)
-                        .withObservedGeneration(budget.getMetadata().getGeneration())
+                        .withObservedGeneration(status.getObservedGeneration())
                         .withLastTransitionTime(since)
                         .build());
         return new PodDisruptionBudgetStatusBuilder(status).withConditions(conditions).build();

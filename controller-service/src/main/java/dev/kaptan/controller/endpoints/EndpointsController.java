@@ -3,19 +3,22 @@ package dev.kaptan.controller.endpoints;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.LabelSelectors;
-import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePodEventHandler;
+import dev.kaptan.controller.services.TriggerTimeTracker;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ public final class EndpointsController implements ControlLoop {
     private final Informer<Service> services;
     private final Informer<Pod> pods;
     private final Informer<Endpoints> endpoints;
+    private final TriggerTimeTracker triggerTimes = new TriggerTimeTracker();
     private final Controller<ObjectKey> controller;
 
     public EndpointsController(ControllerContext shared) {
@@ -64,15 +68,22 @@ public final class EndpointsController implements ControlLoop {
         var service = services.store().get(key);
         var present = endpoints.store().get(key);
         if (service == null) {
+            triggerTimes.forget(key);
             if (present != null && isManaged(present)) {
                 context.client().resource(present).delete();
             }
             return ReconcileResult.done();
         }
-        if (!ServiceEndpointRules.selectsPods(service) || OwnerReferences.isTerminating(service)) {
+        if (!ServiceEndpointRules.selectsPods(service)) {
             return ReconcileResult.done();
         }
-        write(present, desiredEndpoints(service, present));
+        var selected = selected(service);
+        var triggerTime = triggerTimes.next(service, selected);
+        var desired = desiredEndpoints(service, selected, present);
+        if (!desired.equals(present)) {
+            TriggerTimeTracker.annotate(desired, triggerTime);
+            write(desired, present == null);
+        }
         return ReconcileResult.done();
     }
 
@@ -81,16 +92,36 @@ public final class EndpointsController implements ControlLoop {
         return labels != null && MANAGER.equals(labels.get(MANAGED_BY));
     }
 
-    private void write(@Nullable Endpoints present, Endpoints desired) {
-        if (present == null) {
-            context.client().resource(desired).create();
-        } else if (!desired.equals(present)) {
-            context.client().resource(desired).update();
+    private void write(Endpoints desired, boolean create) {
+        try {
+            if (create) {
+                context.client().resource(desired).create();
+            } else {
+                context.client().resource(desired).update();
+            }
+        } catch (KubernetesClientException rejected) {
+            if (FailureMessage.isNamespaceTerminating(rejected)) {
+                return;
+            }
+            if (!DynamicClient.isConflict(rejected)) {
+                context.events()
+                        .warning(
+                                desired,
+                                create ? "FailedToCreateEndpoint" : "FailedToUpdateEndpoint",
+                                "Failed to %s %s: %s"
+                                        .formatted(
+                                                create
+                                                        ? "create endpoint for service"
+                                                        : "update endpoint",
+                                                ObjectKey.of(desired),
+                                                FailureMessage.of(rejected)));
+            }
+            throw rejected;
         }
     }
 
-    private Endpoints desiredEndpoints(Service service, @Nullable Endpoints present) {
-        var selected = selected(service);
+    private static Endpoints desiredEndpoints(
+            Service service, List<Pod> selected, @Nullable Endpoints present) {
         var builder = present == null ? new EndpointsBuilder() : new EndpointsBuilder(present);
         return builder.editOrNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())

@@ -14,10 +14,9 @@ import io.fabric8.kubernetes.api.model.Service;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /** Computes the endpoint subsets of a Service. Reads only a snapshot, never the API. */
 final class EndpointsPlanner {
@@ -27,23 +26,42 @@ final class EndpointsPlanner {
     private EndpointsPlanner() {}
 
     /**
-     * Returns the Pods' addresses grouped by ports, in a stable order. Above {@link #MAX_CAPACITY},
-     * not-ready addresses are dropped first.
+     * Returns one subset for each group of ports that the same Pods serve, in a stable order. Above
+     * {@link #MAX_CAPACITY}, not-ready addresses are dropped first.
      */
     static List<EndpointSubset> subsets(Service service, List<Pod> pods) {
-        Map<String, Subset> byPorts = new TreeMap<>();
-        pods.stream()
-                .filter(pod -> isPublishable(service, pod))
-                .sorted(
-                        Comparator.<Pod, Boolean>comparing(pod -> !isReady(service, pod))
-                                .thenComparing(pod -> pod.getMetadata().getName()))
-                .limit(MAX_CAPACITY)
-                .forEach(pod -> {
-                    var ports = TargetPortResolver.resolve(pod, service);
-                    byPorts.computeIfAbsent(ports.toString(), text -> new Subset(ports))
-                            .add(service, pod);
-                });
-        return byPorts.values().stream().map(Subset::build).toList();
+        var published =
+                pods.stream()
+                        .filter(pod -> isPublishable(service, pod))
+                        .sorted(
+                                Comparator.<Pod, Boolean>comparing(pod -> !isReady(service, pod))
+                                        .thenComparing(pod -> pod.getMetadata().getName()))
+                        .limit(MAX_CAPACITY)
+                        .toList();
+        if (service.getSpec().getPorts().isEmpty()) {
+            return published.isEmpty() ? List.of() : List.of(subset(service, published, List.of()));
+        }
+        var byPort = new LinkedHashMap<TargetPortResolver.ResolvedPort, List<Pod>>();
+        for (var pod : published) {
+            TargetPortResolver.resolve(pod, service)
+                    .forEach(port ->
+                            byPort.computeIfAbsent(port, absent -> new ArrayList<>()).add(pod));
+        }
+        var byPods = new LinkedHashMap<List<String>, List<TargetPortResolver.ResolvedPort>>();
+        byPort.forEach((port, serving) ->
+                byPods.computeIfAbsent(names(serving), absent -> new ArrayList<>()).add(port));
+        return byPods.values().stream()
+                .sorted(Comparator.comparing(Object::toString))
+                .map(ports ->
+                        subset(
+                                service,
+                                Objects.requireNonNull(byPort.get(ports.getFirst())),
+                                ports))
+                .toList();
+    }
+
+    private static List<String> names(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getName()).toList();
     }
 
     static boolean isOverCapacity(Service service, List<Pod> pods) {
@@ -52,6 +70,8 @@ final class EndpointsPlanner {
 
     private static boolean isPublishable(Service service, Pod pod) {
         return ServiceEndpointRules.endpointIp(pod) != null
+                && (service.getSpec().getPorts().isEmpty()
+                        || !TargetPortResolver.resolve(pod, service).isEmpty())
                 && !PodStatusQueries.isFinished(pod)
                 && (!OwnerReferences.isTerminating(pod)
                         || ServiceEndpointRules.publishesNotReady(service));
@@ -61,43 +81,34 @@ final class EndpointsPlanner {
         return ServiceEndpointRules.publishesNotReady(service) || PodStatusQueries.isReady(pod);
     }
 
-    private static final class Subset {
-        private final List<TargetPortResolver.ResolvedPort> ports;
-        private final List<EndpointAddress> ready = new ArrayList<>();
-        private final List<EndpointAddress> notReady = new ArrayList<>();
+    private static EndpointSubset subset(
+            Service service, List<Pod> pods, List<TargetPortResolver.ResolvedPort> ports) {
+        var ready = new ArrayList<EndpointAddress>();
+        var notReady = new ArrayList<EndpointAddress>();
+        pods.forEach(pod -> (isReady(service, pod) ? ready : notReady).add(address(service, pod)));
+        return new EndpointSubset(
+                ready, notReady, ports.stream().map(EndpointsPlanner::port).toList());
+    }
 
-        Subset(List<TargetPortResolver.ResolvedPort> ports) {
-            this.ports = ports;
-        }
+    private static EndpointAddress address(Service service, Pod pod) {
+        return new EndpointAddressBuilder()
+                .withIp(Objects.requireNonNull(ServiceEndpointRules.endpointIp(pod)))
+                .withHostname(ServiceEndpointRules.hostname(pod, service))
+                .withNodeName(pod.getSpec().getNodeName())
+                .withNewTargetRef()
+                .withKind("Pod")
+                .withNamespace(pod.getMetadata().getNamespace())
+                .withName(pod.getMetadata().getName())
+                .withUid(pod.getMetadata().getUid())
+                .endTargetRef()
+                .build();
+    }
 
-        void add(Service service, Pod pod) {
-            (isReady(service, pod) ? ready : notReady).add(address(service, pod));
-        }
-
-        private static EndpointAddress address(Service service, Pod pod) {
-            return new EndpointAddressBuilder()
-                    .withIp(Objects.requireNonNull(ServiceEndpointRules.endpointIp(pod)))
-                    .withHostname(ServiceEndpointRules.hostname(pod, service))
-                    .withNodeName(pod.getSpec().getNodeName())
-                    .withNewTargetRef()
-                    .withKind("Pod")
-                    .withNamespace(pod.getMetadata().getNamespace())
-                    .withName(pod.getMetadata().getName())
-                    .withUid(pod.getMetadata().getUid())
-                    .endTargetRef()
-                    .build();
-        }
-
-        EndpointSubset build() {
-            return new EndpointSubset(ready, notReady, ports.stream().map(Subset::port).toList());
-        }
-
-        private static EndpointPort port(TargetPortResolver.ResolvedPort port) {
-            return new EndpointPort(
-                    port.appProtocol(),
-                    port.name().isEmpty() ? null : port.name(),
-                    port.port(),
-                    port.protocol());
-        }
+    private static EndpointPort port(TargetPortResolver.ResolvedPort port) {
+        return new EndpointPort(
+                port.appProtocol(),
+                port.name().isEmpty() ? null : port.name(),
+                port.port(),
+                port.protocol());
     }
 }

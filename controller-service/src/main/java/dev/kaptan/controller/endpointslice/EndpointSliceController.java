@@ -3,20 +3,31 @@ package dev.kaptan.controller.endpointslice;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.event.EventRecorder;
+import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePodEventHandler;
+import dev.kaptan.controller.services.TriggerTimeTracker;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Reconciles the EndpointSlices of each Service that has a selector. */
 public final class EndpointSliceController implements ControlLoop {
@@ -27,9 +38,12 @@ public final class EndpointSliceController implements ControlLoop {
     private final Informer<Node> nodes;
     private final Controller<ObjectKey> controller;
     private final ManagedEndpointSlices slices;
+    private final EventRecorder events;
+    private final TriggerTimeTracker triggerTimes = new TriggerTimeTracker();
 
     public EndpointSliceController(ControllerContext shared) {
-        var context = shared.of("endpointslice-controller");
+        var context = shared.of("endpointslice-controller", "endpoint-slice-controller");
+        events = context.events();
         controller = context.controllers().controller("endpoint_slice", WORKERS, this::reconcile);
         services = context.informers().of(Service.class);
         pods = context.informers().of(Pod.class);
@@ -40,6 +54,7 @@ public final class EndpointSliceController implements ControlLoop {
         services.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
         pods.handle(new ServicePodEventHandler(services.store(), controller.queue()));
+        nodes.handle(new NodeHandler());
     }
 
     @Override
@@ -55,22 +70,84 @@ public final class EndpointSliceController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) {
         var service = services.store().get(key);
         // A deleted Service needs no cleanup here: the garbage collector deletes its slices.
-        if (service == null
-                || OwnerReferences.isTerminating(service)
-                || !ServiceEndpointRules.selectsPods(service)) {
+        if (service == null || !ServiceEndpointRules.selectsPods(service)) {
+            triggerTimes.forget(key);
             return ReconcileResult.done();
         }
         if (!slices.isCacheCurrent(key)) {
             return ReconcileResult.retry();
         }
-        var steps =
+        var selected = selected(service);
+        var existing = slices.of(key);
+        var triggerTime = triggerTimes.next(service, selected);
+        for (var step :
                 EndpointSlicePlanner.plan(
                         service,
-                        selected(service),
-                        name -> nodes.store().get(null, name),
-                        slices.of(key));
-        steps.forEach(slices::execute);
+                        selected,
+                        this::node,
+                        existing,
+                        zoneHints(service, selected, existing))) {
+            // A new slice would block the foreground deletion of its Service again.
+            if (!(step instanceof EndpointSliceStep.Create
+                    && OwnerReferences.isTerminating(service))) {
+                execute(service, step, triggerTime);
+            }
+        }
         return ReconcileResult.done();
+    }
+
+    private void execute(Service service, EndpointSliceStep step, @Nullable Instant triggerTime) {
+        if (!(step instanceof EndpointSliceStep.Delete)) {
+            TriggerTimeTracker.annotate(step.slice(), triggerTime);
+        }
+        try {
+            slices.execute(step);
+        } catch (KubernetesClientException rejected) {
+            if (FailureMessage.isNamespaceTerminating(rejected)) {
+                return;
+            }
+            if (!DynamicClient.isConflict(rejected)) {
+                events.warning(
+                        service,
+                        "FailedToUpdateEndpointSlices",
+                        "Error updating Endpoint Slices for Service %s: %s"
+                                .formatted(ObjectKey.of(service), FailureMessage.of(rejected)));
+            }
+            throw rejected;
+        }
+    }
+
+    private @Nullable Node node(String name) {
+        return nodes.store().get(null, name);
+    }
+
+    /**
+     * Returns the hints that the Service's topology mode asks for, and reports if there are none.
+     */
+    private Map<String, String> zoneHints(
+            Service service, List<Pod> selected, List<EndpointSlice> existing) {
+        if (!TopologyAwareHints.isRequestedBy(service)) {
+            return Map.of();
+        }
+        var endpoints = EndpointSlicePlanner.endpoints(service, selected, this::node);
+        return switch (TopologyAwareHints.assign(endpoints, nodes.store().list())) {
+            case TopologyAwareHints.Outcome.Disabled(String reason) -> {
+                events.warning(
+                        service, "TopologyAwareHintsDisabled", reason + ", addressType: IPv4");
+                yield Map.of();
+            }
+            case TopologyAwareHints.Outcome.Enabled(Map<String, String> zones) -> {
+                if (existing.stream()
+                        .flatMap(slice -> slice.getEndpoints().stream())
+                        .allMatch(each -> each.getHints() == null)) {
+                    events.normal(
+                            service,
+                            "TopologyAwareHintsEnabled",
+                            "Topology Aware Hints has been enabled, addressType: IPv4");
+                }
+                yield zones;
+            }
+        };
     }
 
     private List<Pod> selected(Service service) {
@@ -78,5 +155,28 @@ public final class EndpointSliceController implements ControlLoop {
         return pods.store().inNamespace(service.getMetadata().getNamespace()).stream()
                 .filter(pod -> LabelSelectors.matchesAll(selector, pod.getMetadata().getLabels()))
                 .toList();
+    }
+
+    /** Enqueues the Services whose hints depend on the capacity of the zones, when that changes. */
+    private final class NodeHandler implements InformerEventHandler<Node> {
+        @Override
+        public void added(Node node) {
+            services.store().list().stream()
+                    .filter(TopologyAwareHints::isRequestedBy)
+                    .forEach(service -> controller.queue().add(ObjectKey.of(service)));
+        }
+
+        @Override
+        public void updated(Node before, Node after) {
+            if (!Objects.equals(
+                    TopologyAwareHints.capacity(before), TopologyAwareHints.capacity(after))) {
+                added(after);
+            }
+        }
+
+        @Override
+        public void deleted(Node last) {
+            added(last);
+        }
     }
 }

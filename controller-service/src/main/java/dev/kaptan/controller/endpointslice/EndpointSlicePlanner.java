@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointHintsBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
 import org.jspecify.annotations.Nullable;
@@ -51,9 +52,39 @@ final class EndpointSlicePlanner {
             List<Pod> pods,
             Function<String, @Nullable Node> nodes,
             List<EndpointSlice> existing) {
+        return plan(service, pods, nodes, existing, Map.of());
+    }
+
+    /**
+     * Like the other {@code plan}, with the zone hints of {@link TopologyAwareHints} by Pod UID.
+     */
+    static List<EndpointSliceStep> plan(
+            Service service,
+            List<Pod> pods,
+            Function<String, @Nullable Node> nodes,
+            List<EndpointSlice> existing,
+            Map<String, String> zoneHints) {
+        var groups = grouped(service, pods, nodes);
+        for (var group : groups.values()) {
+            zoneHints.forEach((uid, zone) -> hint(group.get(uid), zone));
+        }
         var planner = new EndpointSlicePlanner(service);
-        planner.run(grouped(service, pods, nodes), existing);
+        planner.run(groups, existing);
         return planner.steps();
+    }
+
+    private static void hint(@Nullable Endpoint endpoint, String zone) {
+        if (endpoint != null) {
+            endpoint.setHints(new EndpointHintsBuilder().addNewForZone(zone).build());
+        }
+    }
+
+    /** Returns the endpoints of all slices that the Service should have. */
+    static List<Endpoint> endpoints(
+            Service service, List<Pod> pods, Function<String, @Nullable Node> nodes) {
+        return grouped(service, pods, nodes).values().stream()
+                .flatMap(group -> group.values().stream())
+                .toList();
     }
 
     /**

@@ -65,7 +65,9 @@ final class PodEndpointConverter {
     private static @Nullable EndpointHints hints(Pod pod, Service service, @Nullable String zone) {
         var desired = service.getSpec().getTrafficDistribution();
         var node = pod.getSpec().getNodeName();
-        if (desired == null || !TOPOLOGY_DISTRIBUTIONS.contains(desired)) {
+        if (desired == null
+                || !TOPOLOGY_DISTRIBUTIONS.contains(desired)
+                || TopologyAwareHints.isRequestedBy(service)) {
             return null;
         }
         boolean forNode = desired.equals(SAME_NODE) && node != null;

@@ -148,7 +148,14 @@ public final class NodeLifecycleController implements ControlLoop {
 
         @Override
         public void deleted(Node last) {
-            controller.queue().add(last.getMetadata().getName());
+            var name = last.getMetadata().getName();
+            context.events()
+                    .normal(
+                            last,
+                            "RemovingNode",
+                            "Node %s event: Removing Node %s from Controller"
+                                    .formatted(name, name));
+            controller.queue().add(name);
         }
 
         /**

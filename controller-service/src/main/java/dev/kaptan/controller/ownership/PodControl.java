@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  * counterpart of upstream's {@code RealPodControl}.
  */
 public final class PodControl {
+    private static final int MAX_NAME_LENGTH = 253;
+
     private final KubernetesClient client;
     private final ParallelWriteExecutor writes;
     private final EventRecorder events;
@@ -52,7 +54,7 @@ public final class PodControl {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
-                .withGenerateName(owner.getMetadata().getName() + "-")
+                .withGenerateName(namePrefix(owner.getMetadata().getName()))
                 .withLabels(metadata.getLabels())
                 .withAnnotations(metadata.getAnnotations())
                 .withFinalizers(metadata.getFinalizers())
@@ -60,6 +62,10 @@ public final class PodControl {
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();
+    }
+
+    private static String namePrefix(String owner) {
+        return owner.length() < MAX_NAME_LENGTH ? owner + "-" : owner;
     }
 
     /**
@@ -107,7 +113,7 @@ public final class PodControl {
                 }
             }
         }
-        if (failure != null) {
+        if (failure != null && !FailureMessage.isNamespaceTerminating(failure)) {
             events.warning(
                     owner,
                     "FailedCreate",

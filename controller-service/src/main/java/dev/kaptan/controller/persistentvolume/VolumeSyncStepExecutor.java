@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,6 +29,10 @@ import java.util.Map;
  */
 final class VolumeSyncStepExecutor {
     private static final String STATUS = "/status";
+
+    /** The fields of a claim's status that describe its volume. */
+    private static final List<String> BOUND_FIELDS =
+            List.of("accessModes", "capacity", "currentVolumeAttributesClassName");
 
     private final DynamicClient client;
     private final DirectoryProvisioner provisioner;
@@ -107,11 +112,18 @@ final class VolumeSyncStepExecutor {
     }
 
     private void setClaimPhase(VolumeSyncStep.SetClaimPhase step) throws InterruptedException {
-        var status = new HashMap<String, Object>();
+        var status = new HashMap<String, @Nullable Object>();
         status.put("phase", step.phase());
         if (step.volume() != null) {
             status.put("accessModes", step.volume().getSpec().getAccessModes());
             status.put("capacity", step.volume().getSpec().getCapacity());
+            if (PvcBindingPlanner.phase(step.claim()).equals("Pending")) {
+                status.put(
+                        "currentVolumeAttributesClassName",
+                        step.volume().getSpec().getVolumeAttributesClassName());
+            }
+        } else {
+            BOUND_FIELDS.forEach(field -> status.put(field, null));
         }
         client.update(path(step.claim()), STATUS, client.json(Map.of("status", status)));
     }

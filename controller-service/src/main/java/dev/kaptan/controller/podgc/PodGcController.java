@@ -19,12 +19,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes orphaned and excess terminated Pods. It scans all Pods shortly after a relevant change,
- * not periodically.
+ * Deletes Pods that no node agent will delete, and excess terminated Pods. It scans all Pods
+ * shortly after a relevant change, not periodically.
  */
 public final class PodGcController implements ControlLoop {
     private static final String SWEEP = "sweep";
@@ -48,6 +47,12 @@ public final class PodGcController implements ControlLoop {
         nodes = context.informers().of(Node.class);
         pods.handle(InformerEventHandler.onAny(this::enqueueIfCollectable));
         nodes.handle(
+                InformerEventHandler.onAny(node -> {
+                    if (PodGcPlanner.isOutOfService(node)) {
+                        controller.queue().addAfter(SWEEP, BATCH_DELAY);
+                    }
+                }));
+        nodes.handle(
                 InformerEventHandler.onDeleted(
                         last -> controller.queue().addAfter(SWEEP, BATCH_DELAY)));
     }
@@ -63,30 +68,29 @@ public final class PodGcController implements ControlLoop {
     }
 
     private void enqueueIfCollectable(Pod pod) {
-        var node = PodGcPlanner.node(pod);
-        if (PodStatusQueries.isFinished(pod)
-                || (node.isEmpty()
-                        ? OwnerReferences.isTerminating(pod)
-                        : nodes.store().get(null, node) == null)) {
+        var name = PodGcPlanner.node(pod);
+        var node = name.isEmpty() ? null : nodes.store().get(null, name);
+        boolean orphaned = !name.isEmpty() && node == null;
+        boolean abandoned =
+                OwnerReferences.isTerminating(pod)
+                        && (node == null || PodGcPlanner.isOutOfService(node));
+        if (PodStatusQueries.isFinished(pod) || orphaned || abandoned) {
             controller.queue().addAfter(SWEEP, BATCH_DELAY);
         }
     }
 
     private ReconcileResult sweep(String key) throws InterruptedException {
-        var names =
-                nodes.store().list().stream()
-                        .map(node -> node.getMetadata().getName())
-                        .collect(Collectors.toSet());
+
         var found =
                 planner.find(
                         List.copyOf(pods.store().list()),
-                        names,
+                        List.copyOf(nodes.store().list()),
                         context.controllers().monotonicClock().instant());
         var writes = new ArrayList<Callable<Pod>>();
         found.orphaned().stream()
                 .filter(this::isNodeDeleted)
-                .forEach(pod -> writes.add(() -> failAndDelete(pod)));
-        Stream.concat(found.unscheduled().stream(), found.finished().stream())
+                .forEach(pod -> writes.add(() -> delete(disrupted(pod))));
+        Stream.concat(found.abandoned().stream(), found.finished().stream())
                 .forEach(pod -> writes.add(() -> delete(pod)));
         for (var result : context.writes().runAll(writes)) {
             if (result instanceof Result.Failed<Pod>(RuntimeException cause)) {
@@ -106,20 +110,26 @@ public final class PodGcController implements ControlLoop {
         return context.client().nodes().withName(PodGcPlanner.node(pod)).get() == null;
     }
 
-    private Pod failAndDelete(Pod pod) {
-        if (!PodStatusQueries.isFinished(pod)) {
-            DisruptionTargetCondition.fail(
-                    context.client(),
-                    pod,
-                    "DeletionByPodGC",
-                    "PodGC: node no longer exists",
-                    ApiTimestamps.seconds(context.clock().instant()));
-        }
-        return delete(pod);
+    private Pod disrupted(Pod pod) {
+        return DisruptionTargetCondition.marked(
+                pod,
+                "DeletionByPodGC",
+                "PodGC: node no longer exists",
+                ApiTimestamps.seconds(context.clock().instant()));
     }
 
-    /** Deletes without a grace period, because no node agent can terminate the Pod. */
+    /** Fails and deletes the Pod without a grace period, because no node agent can terminate it. */
     private Pod delete(Pod pod) {
+        if (!PodStatusQueries.isFinished(pod)) {
+            var failed =
+                    pod.edit()
+                            .editOrNewStatus()
+                            .withPhase("Failed")
+                            .withObservedGeneration(pod.getMetadata().getGeneration())
+                            .endStatus()
+                            .build();
+            context.client().resource(failed).patchStatus();
+        }
         context.client().resource(pod).withGracePeriod(0).delete();
         return pod;
     }

@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 
 /**
@@ -23,13 +21,12 @@ public final class DisruptionTargetCondition {
     /** Sets the condition to True. */
     public static void mark(
             KubernetesClient client, Pod pod, String reason, String message, String now) {
-        client.resource(with(pod, condition(reason, message, now), null)).patchStatus();
+        client.resource(marked(pod, reason, message, now)).patchStatus();
     }
 
-    /** Sets the condition to True and the phase to Failed, for a Pod whose node agent is gone. */
-    public static void fail(
-            KubernetesClient client, Pod pod, String reason, String message, String now) {
-        client.resource(with(pod, condition(reason, message, now), "Failed")).patchStatus();
+    /** Returns a copy of the Pod in which the condition is True. */
+    public static Pod marked(Pod pod, String reason, String message, String now) {
+        return with(pod, condition(reason, message, now));
     }
 
     /** Sets the condition to False, unless the Pod has changed since it was read. */
@@ -40,7 +37,7 @@ public final class DisruptionTargetCondition {
                         .withStatus("False")
                         .withLastTransitionTime(now)
                         .build();
-        client.resource(with(pod, condition, null)).updateStatus();
+        client.resource(with(pod, condition)).updateStatus();
     }
 
     private static PodCondition condition(String reason, String message, String now) {
@@ -53,18 +50,14 @@ public final class DisruptionTargetCondition {
                 .build();
     }
 
-    private static Pod with(Pod pod, PodCondition condition, @Nullable String phase) {
+    private static Pod with(Pod pod, PodCondition condition) {
+        condition.setObservedGeneration(pod.getMetadata().getGeneration());
         var conditions = new ArrayList<PodCondition>();
         if (pod.getStatus() != null) {
             conditions.addAll(pod.getStatus().getConditions());
         }
         conditions.removeIf(each -> each.getType().equals(condition.getType()));
         conditions.add(condition);
-        return new PodBuilder(pod)
-                .editOrNewStatus()
-                .withPhase(phase == null ? PodStatusQueries.phase(pod) : phase)
-                .withConditions(conditions)
-                .endStatus()
-                .build();
+        return new PodBuilder(pod).editOrNewStatus().withConditions(conditions).endStatus().build();
     }
 }

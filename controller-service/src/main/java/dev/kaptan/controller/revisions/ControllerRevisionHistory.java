@@ -1,6 +1,10 @@
 package dev.kaptan.controller.revisions;
 
+import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.ControllerRefManager;
 
@@ -21,15 +25,16 @@ import java.util.Set;
 /** Reads and writes the ControllerRevisions of all owners of one kind. */
 public final class ControllerRevisionHistory {
     private final KubernetesClient client;
+    private final Informer<ControllerRevision> informer;
     private final ControllerRefManager<ControllerRevision> refManager;
     private final ControllerRevisions revisions;
 
-    public ControllerRevisionHistory(ControllerContext context) {
+    /** Creates the history of owners whose revisions have their hash in {@code hashLabel}. */
+    public ControllerRevisionHistory(ControllerContext context, String hashLabel) {
         client = context.client();
-        refManager =
-                new ControllerRefManager<>(
-                        client, context.informers().of(ControllerRevision.class));
-        revisions = new ControllerRevisions(client.getKubernetesSerialization());
+        informer = context.informers().of(ControllerRevision.class);
+        refManager = new ControllerRefManager<>(client, informer);
+        revisions = new ControllerRevisions(client.getKubernetesSerialization(), hashLabel);
     }
 
     /**
@@ -38,6 +43,19 @@ public final class ControllerRevisionHistory {
      * @param collisions the number of name collisions, to be stored in the status
      */
     public record UpdateRevision(ControllerRevision revision, int collisions) {}
+
+    /** Enqueues the controller of each revision that changes, if it is of this kind. */
+    public void onChange(String kind, WorkQueue<ObjectKey> owners) {
+        informer.handle(
+                InformerEventHandler.onAny(revision -> {
+                    var owner = OwnerReferences.controllerOf(revision);
+                    if (owner != null && owner.getKind().equals(kind)) {
+                        owners.add(
+                                new ObjectKey(
+                                        revision.getMetadata().getNamespace(), owner.getName()));
+                    }
+                }));
+    }
 
     /** Adopts and releases revisions, and returns those that the owner now controls. */
     public List<ControllerRevision> claim(HasMetadata owner, LabelSelector selector) {

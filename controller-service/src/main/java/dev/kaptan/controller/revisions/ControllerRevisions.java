@@ -21,7 +21,7 @@ import java.util.Set;
 
 /** Reads, builds and selects ControllerRevisions. Has no side effects. */
 public final class ControllerRevisions {
-    /** The label with the template hash, as upstream's history package writes it. */
+    /** The hash label of a StatefulSet's revisions. */
     public static final String HASH = "controller.kubernetes.io/hash";
 
     private static final Comparator<ControllerRevision> OLDEST_FIRST =
@@ -30,8 +30,10 @@ public final class ControllerRevisions {
                     .thenComparing(revision -> revision.getMetadata().getName());
 
     private final KubernetesSerialization json;
+    private final String hashLabel;
 
-    ControllerRevisions(KubernetesSerialization json) {
+    ControllerRevisions(KubernetesSerialization json, String hashLabel) {
+        this.hashLabel = hashLabel;
         this.json = json;
     }
 
@@ -85,9 +87,9 @@ public final class ControllerRevisions {
         return new ControllerRevisionBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
-                .withName(owner.getMetadata().getName() + "-" + hash)
+                .withName(PodTemplateHash.name(owner.getMetadata().getName(), hash))
                 .withLabels(labels == null ? new HashMap<>() : new HashMap<>(labels))
-                .addToLabels(HASH, hash)
+                .addToLabels(hashLabel, hash)
                 .withAnnotations(annotations == null ? new HashMap<>() : annotations)
                 .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .endMetadata()

@@ -22,6 +22,8 @@ public final class PodTemplateHash {
     /** The template hash label on a ReplicaSet's Pods. Template comparisons ignore it. */
     public static final String LABEL = "pod-template-hash";
 
+    private static final int MAX_NAME_LENGTH = 253;
+
     private static final JsonMapper CANONICAL =
             JsonMapper.builder()
                     .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -44,6 +46,12 @@ public final class PodTemplateHash {
                 .forEach(
                         digit -> safe.append(SAFE_ALPHABET.charAt(digit % SAFE_ALPHABET.length())));
         return safe.toString();
+    }
+
+    /** Returns the name of an owner's revision. The owner's name is cut if it is too long. */
+    public static String name(String owner, String hash) {
+        int length = Math.min(owner.length(), MAX_NAME_LENGTH - 1 - hash.length());
+        return owner.substring(0, length) + "-" + hash;
     }
 
     /** Returns whether two templates are equal apart from the hash label. */

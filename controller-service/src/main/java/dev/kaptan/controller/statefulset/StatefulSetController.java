@@ -14,6 +14,7 @@ import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.RejectedPodBackoff;
 import dev.kaptan.controller.revisions.ControllerRevisionHistory;
+import dev.kaptan.controller.revisions.ControllerRevisions;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -48,7 +49,7 @@ public final class StatefulSetController implements ControlLoop {
         this.context = context;
         controller = context.controllers().controller("statefulset", WORKERS, this::reconcile);
         sets = context.informers().of(StatefulSet.class);
-        history = new ControllerRevisionHistory(context);
+        history = new ControllerRevisionHistory(context, ControllerRevisions.HASH);
         claims = new StatefulSetPvcControl(context);
         pods =
                 new OwnedPodTracker<>(
@@ -60,6 +61,7 @@ public final class StatefulSetController implements ControlLoop {
                                 new StatefulSetEventMessages()),
                         controller.queue());
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
+        history.onChange("StatefulSet", controller.queue());
         context.informers()
                 .of(PersistentVolumeClaim.class)
                 .handle(InformerEventHandler.onDeleted(this::onClaimDeleted));
@@ -108,9 +110,7 @@ public final class StatefulSetController implements ControlLoop {
                         set, owned, name(current), name(update), context.clock().instant());
         var plan = withBackoff(StatefulSetPlanner.plan(state), state);
         var status = plan.status();
-        if (newest.collisions() > 0) {
-            status.setCollisionCount(newest.collisions());
-        }
+        status.setCollisionCount(newest.collisions());
         var writeResult = settled ? execute(state, plan, current) : PodWriteResult.empty();
         if (!status.equals(before)) {
             context.client()
@@ -162,8 +162,17 @@ public final class StatefulSetController implements ControlLoop {
             StatefulSetSyncState state, StatefulSetPlan plan, ControllerRevision current)
             throws InterruptedException {
         var set = state.set();
-        claims.applyRetentionPolicy(state);
-        state.pods().forEach(pod -> ensureIdentityLabels(set, pod));
+        for (var pod : state.pods()) {
+            boolean claimsChanged = claims.applyRetentionPolicy(state, pod);
+            boolean relabelled = ensureIdentityLabels(set, pod);
+            if (relabelled || (claimsChanged && state.isInRange(PodOrdinal.of(set, pod)))) {
+                context.events()
+                        .normal(
+                                set,
+                                "SuccessfulUpdate",
+                                StatefulSetEventMessages.updated(set, pod.getMetadata().getName()));
+            }
+        }
         if (!plan.delete().isEmpty()) {
             return pods.writer().delete(set, plan.delete());
         }
@@ -183,22 +192,24 @@ public final class StatefulSetController implements ControlLoop {
         return pods.writer().create(set, desired);
     }
 
-    /** Adds the pod-name and pod-index labels if an adopted Pod lacks them. */
-    private void ensureIdentityLabels(StatefulSet set, Pod pod) {
+    /** Adds the pod-name and pod-index labels if a Pod lacks them; returns whether it did. */
+    private boolean ensureIdentityLabels(StatefulSet set, Pod pod) {
         var desired =
                 StatefulSetPodFactory.identity(
                         pod.getMetadata().getName(), PodOrdinal.of(set, pod));
         var labels = pod.getMetadata().getLabels();
-        if (labels == null || !labels.entrySet().containsAll(desired.entrySet())) {
-            context.client()
-                    .resource(
-                            new PodBuilder(pod)
-                                    .editMetadata()
-                                    .addToLabels(desired)
-                                    .endMetadata()
-                                    .build())
-                    .update();
+        if (labels != null && labels.entrySet().containsAll(desired.entrySet())) {
+            return false;
         }
+        context.client()
+                .resource(
+                        new PodBuilder(pod)
+                                .editMetadata()
+                                .addToLabels(desired)
+                                .endMetadata()
+                                .build())
+                .update();
+        return true;
     }
 
     /** Enqueues the StatefulSets that may be unable to recreate a Pod until this claim is gone. */

@@ -12,6 +12,10 @@ final class StatefulSetEventMessages implements PodEventMessages {
         return verb + " Pod " + pod + " in StatefulSet " + owner.getMetadata().getName();
     }
 
+    static String updated(HasMetadata owner, String pod) {
+        return text("update", owner, pod) + " successful";
+    }
+
     @Override
     public String created(HasMetadata owner, String pod) {
         return text("create", owner, pod) + " successful";

@@ -25,7 +25,6 @@ final class StatefulSetPodFactory {
         var name = set.getMetadata().getName() + "-" + ordinal;
         return new PodBuilder(PodControl.podOf(set, template))
                 .editMetadata()
-                .withGenerateName(null)
                 .withName(name)
                 .addToLabels(identity(name, ordinal))
                 .addToLabels(StatefulSetSyncState.REVISION, revision)

@@ -94,34 +94,39 @@ final class StatefulSetPvcControl {
         context.events().normal(set, "SuccessfulCreate", what + owner + " success");
     }
 
-    /** Updates the owner references of all Pods' claims to match the retention policy. */
-    void applyRetentionPolicy(StatefulSetSyncState state) {
-        for (var pod : state.pods()) {
-            for (var template : state.spec().getVolumeClaimTemplates()) {
-                applyRetentionPolicy(state, pod, template);
-            }
+    /**
+     * Updates the owner references of a Pod's claims to match the retention policy; returns whether
+     * any changed.
+     */
+    boolean applyRetentionPolicy(StatefulSetSyncState state, Pod pod) {
+        boolean changed = false;
+        for (var template : state.spec().getVolumeClaimTemplates()) {
+            changed |= applyRetentionPolicy(state, pod, template);
         }
+        return changed;
     }
 
-    private void applyRetentionPolicy(
+    private boolean applyRetentionPolicy(
             StatefulSetSyncState state, Pod pod, PersistentVolumeClaim template) {
         var name =
                 StatefulSetPodFactory.claimName(
                         state.set(), template, PodOrdinal.of(state.set(), pod));
         var claim = claims.store().get(pod.getMetadata().getNamespace(), name);
         if (claim == null) {
-            return;
+            return false;
         }
         var desired = PvcRetentionPolicy.references(state, pod, claim);
-        if (!desired.equals(claim.getMetadata().getOwnerReferences())) {
-            context.client()
-                    .resource(
-                            new PersistentVolumeClaimBuilder(claim)
-                                    .editMetadata()
-                                    .withOwnerReferences(desired)
-                                    .endMetadata()
-                                    .build())
-                    .update();
+        if (desired.equals(claim.getMetadata().getOwnerReferences())) {
+            return false;
         }
+        context.client()
+                .resource(
+                        new PersistentVolumeClaimBuilder(claim)
+                                .editMetadata()
+                                .withOwnerReferences(desired)
+                                .endMetadata()
+                                .build())
+                .update();
+        return true;
     }
 }

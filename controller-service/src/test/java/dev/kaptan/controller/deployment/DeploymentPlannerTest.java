@@ -252,4 +252,31 @@ class DeploymentPlannerTest {
                 .isEqualTo("NewReplicaSetAvailable");
         assertThat(DeploymentPlanner.plan(cluster.rollout()).steps()).isEmpty();
     }
+
+    @Test
+    void aRolloutWhoseFirstStatusWasLostStillMissesItsDeadline() {
+        var cluster = cluster(1);
+        cluster.edit(
+                new DeploymentBuilder(cluster.deployment())
+                        .editSpec()
+                        .withNewStrategy()
+                        .withType("Recreate")
+                        .endStrategy()
+                        .endSpec());
+        cluster.settle();
+        var completed = cluster.deployment().getStatus().getConditions();
+        cluster.image("image:2");
+        cluster.reconcile();
+        cluster.sets().getFirst().setStatus(null);
+        cluster.reconcile();
+        assertThat(cluster.sets()).hasSize(2);
+        cluster.deployment().getStatus().setConditions(completed);
+
+        cluster.reconcile();
+        cluster.advanceTime(Duration.ofSeconds(601));
+        cluster.reconcile();
+
+        assertThat(condition(cluster, "Progressing").getReason())
+                .isEqualTo("ProgressDeadlineExceeded");
+    }
 }

@@ -50,7 +50,8 @@ class ControllerRevisionsTest {
                         .endSpec()
                         .build();
         assertThat(
-                        new ControllerRevisions(new KubernetesSerialization())
+                        new ControllerRevisions(
+                                        new KubernetesSerialization(), ControllerRevisions.HASH)
                                 .find(template, List.of(stray)))
                 .isNull();
     }

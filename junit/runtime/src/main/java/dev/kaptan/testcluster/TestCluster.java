@@ -40,6 +40,8 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(1);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration FAST_FORWARD_STEP = Duration.ofMillis(100);
+    private static final List<String> WAITING_FOR_TIMERS = List.of("retry timers");
     private static final String JSON = "application/json";
 
     final AdvanceableClock clock;
@@ -197,6 +199,24 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Returns the clock of the API server and all components. */
+    public AdvanceableClock clock() {
+        return clock;
+    }
+
+    /** Like {@link #awaitIdle}, but moves the clock forward instead of waiting for short timers. */
+    public List<String> fastForwardToIdle(Duration timeout) {
+        return poll(
+                () -> {
+                    var busy = busy();
+                    if (busy.equals(WAITING_FOR_TIMERS)) {
+                        clock.advance(FAST_FORWARD_STEP);
+                    }
+                    return busy;
+                },
+                timeout);
+    }
+
     /** Waits until the components are idle, and returns what is still busy at the timeout. */
     List<String> awaitIdle(Duration timeout) {
         return poll(this::busy, timeout);
@@ -242,7 +262,7 @@ public final class TestCluster implements AutoCloseable {
             return List.of("informers");
         }
         var busy = running.busy();
-        return busy.isEmpty() && !clock.isIdle() ? List.of("retry timers") : busy;
+        return busy.isEmpty() && !clock.isIdle() ? WAITING_FOR_TIMERS : busy;
     }
 
     /** Ends all requests, including watches, and discards all data. */

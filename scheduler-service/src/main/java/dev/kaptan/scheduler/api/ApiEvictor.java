@@ -40,7 +40,7 @@ public final class ApiEvictor implements Evictor {
                 "PATCH",
                 path + "/status",
                 "application/strategic-merge-patch+json",
-                client.getKubernetesSerialization().asJson(disruptionPatch(name, preemptor)));
+                client.getKubernetesSerialization().asJson(disruptionPatch(victim, preemptor)));
         var onlyThatOne = Map.of("preconditions", Map.of("uid", name.uid()));
         requests.send(
                 "DELETE",
@@ -52,13 +52,15 @@ public final class ApiEvictor implements Evictor {
                 ApiSchedulingReporter.reference(name), EventType.NORMAL, "Preempted", message);
     }
 
-    private Map<String, Object> disruptionPatch(PodId name, PodInfo preemptor) {
+    private Map<String, Object> disruptionPatch(PodInfo victim, PodInfo preemptor) {
         var condition =
                 Map.of(
                         "type",
                         "DisruptionTarget",
                         "status",
                         "True",
+                        "observedGeneration",
+                        victim.stage().generation(),
                         "reason",
                         "PreemptionByScheduler",
                         "message",
@@ -69,7 +71,7 @@ public final class ApiEvictor implements Evictor {
         // The UID prevents patching a recreated Pod with the same name.
         return Map.of(
                 "metadata",
-                Map.of("uid", name.uid()),
+                Map.of("uid", victim.uid()),
                 "status",
                 Map.of("conditions", List.of(condition)));
     }

@@ -93,6 +93,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
         condition.put("status", "False");
         condition.put("reason", reason);
         condition.put("message", message);
+        condition.put("observedGeneration", pod.stage().generation());
         if (pod.stage().unschedulableMessage() == null) {
             condition.put("lastTransitionTime", ApiTimestamps.seconds(clock.instant()));
         }

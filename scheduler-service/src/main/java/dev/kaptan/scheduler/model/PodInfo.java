@@ -50,7 +50,8 @@ public record PodInfo(
                         stage.terminating(),
                         stage.finished(),
                         stage.gates(),
-                        stage.unschedulableMessage());
+                        stage.unschedulableMessage(),
+                        stage.generation());
         return new PodInfo(
                 name, labels, owner, priority, mayPreempt, schedulerName, demand, rules, bound);
     }

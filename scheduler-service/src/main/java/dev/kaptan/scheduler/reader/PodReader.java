@@ -125,7 +125,8 @@ public final class PodReader {
                 pod.getMetadata().getDeletionTimestamp() != null,
                 finished(pod),
                 gates(pod),
-                unschedulableMessage(pod));
+                unschedulableMessage(pod),
+                generation(pod));
     }
 
     /**
@@ -148,6 +149,11 @@ public final class PodReader {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
+    private static long generation(Pod pod) {
+        return Objects.requireNonNullElse(pod.getMetadata().getGeneration(), 0L);
+    }
+
+    /** Returns "" for a condition of an earlier generation, so that it is written again. */
     private static @Nullable String unschedulableMessage(Pod pod) {
         if (pod.getStatus() == null) {
             return null;
@@ -155,7 +161,12 @@ public final class PodReader {
         return pod.getStatus().getConditions().stream()
                 .filter(condition -> "PodScheduled".equals(condition.getType()))
                 .filter(condition -> "False".equals(condition.getStatus()))
-                .map(condition -> Objects.requireNonNullElse(condition.getMessage(), ""))
+                .map(condition ->
+                        Objects.equals(
+                                        condition.getObservedGeneration(),
+                                        pod.getMetadata().getGeneration())
+                                ? Objects.requireNonNullElse(condition.getMessage(), "")
+                                : "")
                 .findFirst()
                 .orElse(null);
     }

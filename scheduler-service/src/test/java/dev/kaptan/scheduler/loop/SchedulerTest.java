@@ -124,7 +124,7 @@ class SchedulerTest {
     void aTerminatedPodConsumesNoResources() throws InterruptedException {
         eventHandlers.nodeUpdated(TestNodes.withCpuAndMemory("n", 1000, 1000));
         eventHandlers.podUpdated(TestPods.withRequests(TestPods.pod("job"), 600, 0).boundTo("n"));
-        var finished = new PodSchedulingState("n", false, true, List.of(), null);
+        var finished = new PodSchedulingState("n", false, true, List.of(), null, 1);
         eventHandlers.podUpdated(
                 TestPods.stage(TestPods.withRequests(TestPods.pod("job"), 600, 0), finished));
         eventHandlers.podUpdated(TestPods.withRequests(TestPods.pod("a"), 600, 0));
@@ -136,7 +136,7 @@ class SchedulerTest {
         eventHandlers.nodeUpdated(TestNodes.node("n"));
         eventHandlers.podUpdated(
                 TestPods.withSchedulerName(TestPods.pod("foreign"), "other-scheduler"));
-        var terminating = new PodSchedulingState(null, true, false, List.of(), null);
+        var terminating = new PodSchedulingState(null, true, false, List.of(), null, 1);
         eventHandlers.podUpdated(TestPods.stage(TestPods.pod("dying"), terminating));
         eventHandlers.podUpdated(TestPods.gated(TestPods.pod("gated"), "quota"));
         eventHandlers.podUpdated(TestPods.pod("mine"));

@@ -35,4 +35,16 @@ public final class FailureMessage {
         }
         return String.valueOf(failure.getMessage());
     }
+
+    /**
+     * Returns whether a create was rejected because its namespace is being deleted, which
+     * controllers do not report.
+     */
+    public static boolean isNamespaceTerminating(RuntimeException failure) {
+        return failure instanceof KubernetesClientException rejected
+                && rejected.getStatus() != null
+                && rejected.getStatus().getDetails() != null
+                && rejected.getStatus().getDetails().getCauses().stream()
+                        .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
+    }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import java.util.List;
 public final class DaemonSetStrategy extends WorkloadStrategy {
 
     private static final String ROLLING = "spec.updateStrategy.rollingUpdate";
+    private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
 
     /** The counters that are always present in the status. */
     private static final List<String> COUNTS =
@@ -20,6 +22,22 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
                     "numberMisscheduled",
                     "desiredNumberScheduled",
                     "numberReady");
+
+    @Override
+    public void applyDefaults(ObjectNode set) {
+        super.applyDefaults(set);
+        // Upstream adds the annotation when it decodes the object, so the writer owns it.
+        setTemplateGeneration(set, templateGeneration(set));
+    }
+
+    private static long templateGeneration(ObjectNode set) {
+        return Json.at(set, "metadata", "annotations", TEMPLATE_GENERATION).asLong(0);
+    }
+
+    private static void setTemplateGeneration(ObjectNode set, long generation) {
+        Json.ensureObject(set, "metadata", "annotations")
+                .put(TEMPLATE_GENERATION, Long.toString(generation));
+    }
 
     @Override
     void applyKindDefaults(ObjectNode spec) {
@@ -40,6 +58,22 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
         super.prepareForCreate(set);
         ObjectNode status = Json.ensureObject(set, "status");
         COUNTS.forEach(count -> status.put(count, 0));
+        setTemplateGeneration(set, Math.max(1, templateGeneration(set)));
+    }
+
+    @Override
+    public void prepareForUpdate(ObjectNode set, ObjectNode old) {
+        super.prepareForUpdate(set, old);
+        boolean same =
+                SemanticEquality.isEqual(
+                        Json.at(set, "spec", "template"), Json.at(old, "spec", "template"));
+        setTemplateGeneration(set, Math.max(1, templateGeneration(old)) + (same ? 0 : 1));
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode set, ObjectNode old) {
+        super.prepareForStatusUpdate(set, old);
+        setTemplateGeneration(set, Math.max(1, templateGeneration(old)));
     }
 
     @Override
