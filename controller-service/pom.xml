@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-cel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>

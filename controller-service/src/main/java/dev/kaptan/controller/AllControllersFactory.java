@@ -31,6 +31,7 @@ import dev.kaptan.controller.nodelifecycle.NodeLifecycleController;
 import dev.kaptan.controller.persistentvolume.DefaultStorageClassController;
 import dev.kaptan.controller.persistentvolume.PersistentVolumeController;
 import dev.kaptan.controller.podgc.PodGcController;
+import dev.kaptan.controller.policystatus.PolicyStatusController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.resourceclaim.ResourceClaimController;
 import dev.kaptan.controller.resourcequota.ResourceQuotaController;
@@ -151,6 +152,9 @@ final class AllControllersFactory implements ControlLoopFactory {
                     new Entry(
                             "horizontal-pod-autoscaler-controller",
                             (all, context) -> new HorizontalPodAutoscalerController(context)),
+                    new Entry(
+                            "validatingadmissionpolicy-status-controller",
+                            (all, context) -> new PolicyStatusController(context)),
                     new Entry(
                             "service-cidr-controller",
                             (all, context) -> new ServiceCidrController(context)),

@@ -78,6 +78,13 @@ public final class DynamicClient {
         return read(send(request(path, accept)), type);
     }
 
+    /** Reads any JSON document as text. */
+    public String text(String path) throws InterruptedException {
+        var response = send(request(path, "application/json"));
+        check(response);
+        return response.body();
+    }
+
     /** Deletes an object or a collection; ignores NotFound. */
     public void delete(String path, String options) throws InterruptedException {
         var request = http().uri(url(path)).delete("application/json", options);

@@ -12,4 +12,10 @@ public final class CompileException extends Exception {
     CompileException(String message) {
         super(message, null, false, false);
     }
+
+    /** Returns the message without the name of the phase. */
+    public String issues() {
+        String message = String.valueOf(getMessage());
+        return message.substring(message.indexOf(": ") + 2);
+    }
 }

@@ -252,6 +252,11 @@ controllerRoles:
   rules:
   - {apiGroups: [batch], resources: [jobs], verbs: [delete, get, list, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+- name: validatingadmissionpolicy-status-controller
+  rules:
+  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies], verbs: [get, list, watch]}
+  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies/status], verbs: [get, patch, update]}
+  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
 - name: cronjob-controller
   rules:
   - {apiGroups: [batch], resources: [cronjobs], verbs: [get, list, update, watch]}
