@@ -119,6 +119,13 @@ class SpdyTest {
     }
 
     @Test
+    void acceptsTheLongestArgumentThatLinuxDoes() throws Exception {
+        try (var client = post(EXEC + "0&output=1&command=" + "a".repeat(128 * 1024), OFFERED)) {
+            assertThat(client.head()).startsWith("HTTP/1.1 101");
+        }
+    }
+
+    @Test
     void waitsForTheTerminalsSizeWhereTheProtocolHasOne() throws Exception {
         try (var old = post(EXEC + "0&output=1&tty=1", "v2.channel.k8s.io")) {
             old.open("error");

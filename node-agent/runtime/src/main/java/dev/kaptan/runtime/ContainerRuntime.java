@@ -109,7 +109,10 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Starts a command with its streams connected. */
     StreamSession openExec(String containerId, List<String> command, StreamOptions options);
 
-    /** Attaches to the streams of the container's main process. */
+    /**
+     * Attaches to the streams of the container's main process. The session can end before the
+     * process does, so its exit code is always 0, as upstream.
+     */
     StreamSession openAttach(String containerId, StreamOptions options);
 
     /**

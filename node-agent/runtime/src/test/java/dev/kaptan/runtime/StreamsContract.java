@@ -11,6 +11,7 @@ import dev.kaptan.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,7 +98,7 @@ public abstract class StreamsContract {
     }
 
     @Test
-    void attachesToTheMainProcessAndReportsItsExitCode() throws Exception {
+    void attachesToTheMainProcess() throws Exception {
         String id =
                 running(
                         TestSpecs.interactive(
@@ -107,8 +108,22 @@ public abstract class StreamsContract {
             session.stdin().write("typed\n".getBytes(UTF_8));
             session.closeStdin();
             assertThat(text(session.stdout())).isEqualTo("typed\ndone\n");
-            assertThat(session.awaitExit()).isEqualTo(9);
+            assertThat(session.awaitExit()).isZero();
         }
+    }
+
+    /** This is {@code kubectl run --attach --stdin --leave-stdin-open}. */
+    @Test
+    @Timeout(120)
+    void anAttachEndsWithItsInputIfTheContainersInputStaysOpen() throws Exception {
+        String id = running(TestSpecs.withOpenStdin(spec(List.of("cat"))));
+        try (StreamSession session =
+                runtime.openAttach(id, new StreamOptions(true, true, true, false))) {
+            session.closeStdin();
+            assertThat(text(session.stdout())).isEmpty();
+            assertThat(session.awaitExit()).isZero();
+        }
+        assertThat(runtime.container(id).state()).isInstanceOf(ContainerState.Running.class);
     }
 
     @Test

@@ -105,6 +105,15 @@ public final class TestSpecs {
     }
 
     public static ContainerSpec interactive(ContainerSpec spec, boolean tty) {
+        return withStdin(spec, true, tty);
+    }
+
+    /** Returns the spec with a stdin that stays open after a client has detached. */
+    public static ContainerSpec withOpenStdin(ContainerSpec spec) {
+        return withStdin(spec, false, false);
+    }
+
+    private static ContainerSpec withStdin(ContainerSpec spec, boolean once, boolean tty) {
         return new ContainerSpec(
                 spec.pod(),
                 spec.name(),
@@ -119,7 +128,7 @@ public final class TestSpecs {
                 spec.resources(),
                 spec.security(),
                 true,
-                true,
+                once,
                 tty,
                 spec.stopSignal(),
                 spec.labels());

@@ -295,7 +295,9 @@ class PodWorkerConfiguration {
                         new InformerServiceEnvSource(informers.of(Service.class)),
                         new ContainerSpecFactory(
                                 HostMemory.bytes(),
-                                new SeccompProfileLoader(properties.dataDir().resolve("seccomp"))),
+                                new SeccompProfileLoader(
+                                        properties.dataDir().resolve("seccomp"),
+                                        properties.seccompDefault())),
                         hooks,
                         events,
                         properties.address());

@@ -14,8 +14,9 @@ import java.nio.file.Path;
  * Loads the Localhost seccomp profiles that the node's administrator has installed.
  *
  * @param directory the {@code seccomp} directory in the kubelet's data directory
+ * @param confinesByDefault whether a container without a profile gets the runtime's default
  */
-public record SeccompProfileLoader(Path directory) {
+public record SeccompProfileLoader(Path directory, boolean confinesByDefault) {
     /** Size limit of a profile file, far above what real profiles need. */
     private static final int MAX_BYTES = 1 << 20;
 

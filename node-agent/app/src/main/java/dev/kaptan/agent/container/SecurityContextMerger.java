@@ -125,7 +125,10 @@ final class SecurityContextMerger {
                 containerContext.getSeccompProfile() != null
                         ? containerContext.getSeccompProfile()
                         : podSecurity.getSeccompProfile();
-        if (profile == null || "RuntimeDefault".equals(profile.getType())) {
+        if (profile == null) {
+            return seccompProfiles.confinesByDefault() ? null : "unconfined";
+        }
+        if ("RuntimeDefault".equals(profile.getType())) {
             return null;
         }
         if ("Unconfined".equals(profile.getType())) {

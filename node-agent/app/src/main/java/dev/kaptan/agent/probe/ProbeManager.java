@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Runs one worker for each probe of each running container. */
@@ -66,17 +68,25 @@ public final class ProbeManager implements Prober {
     }
 
     private void syncWorkers(Pod pod, ProbeOrHookTarget target, Container container) {
+        var started = new CountDownLatch(1);
         for (var kind : ProbeType.values()) {
             if (kind.of(target.container()) != null) {
                 workers.computeIfAbsent(
                         new ProbeKey(container.pod().uid(), container.id(), kind),
-                        key -> threads.submit(loop(pod, target, container, kind)));
+                        key -> threads.submit(loop(pod, target, container, kind, started)));
             }
         }
     }
 
+    /**
+     * @param started opens when the startup probe succeeds, so that readiness is probed at once
+     */
     private ProbeWorker loop(
-            Pod pod, ProbeOrHookTarget target, Container container, ProbeType kind) {
+            Pod pod,
+            ProbeOrHookTarget target,
+            Container container,
+            ProbeType kind,
+            CountDownLatch started) {
         var probe = Objects.requireNonNull(kind.of(target.container()));
         var times = ProbeSchedule.of(probe);
         var startedAt = ((ContainerState.Running) container.state()).startedAt();
@@ -84,7 +94,12 @@ public final class ProbeManager implements Prober {
                 times,
                 () -> handlerRunner.run(probe, target, times.timeout()),
                 () -> isDue(target, kind),
-                probeResult -> onResult(pod, container.id(), kind, probeResult),
+                probeResult -> {
+                    onResult(pod, container.id(), kind, probeResult);
+                    if (kind == ProbeType.STARTUP && probeResult == ProbeResult.SUCCESS) {
+                        started.countDown();
+                    }
+                },
                 message ->
                         listener.unhealthy(
                                 pod,
@@ -92,7 +107,12 @@ public final class ProbeManager implements Prober {
                                 kind.displayName() + " probe failed: " + message),
                 startedAt,
                 clock,
-                Thread::sleep);
+                Thread::sleep,
+                kind == ProbeType.READINESS
+                        ? period -> {
+                            var unused = started.await(period.toNanos(), TimeUnit.NANOSECONDS);
+                        }
+                        : Thread::sleep);
     }
 
     private boolean isDue(ProbeOrHookTarget target, ProbeType kind) {

@@ -26,11 +26,13 @@ final class ProbeWorker implements Runnable {
     private final Instant startedAt;
     private final InstantSource clock;
     private final Sleeper sleeper;
+    private final Sleeper whileDisabled;
     private ProbeResultStreak resultStreak = ProbeResultStreak.EMPTY;
 
     /**
      * @param enabled whether to probe now: liveness and readiness probes wait for the startup probe
      * @param startedAt the container's start time, from which the initial delay counts
+     * @param whileDisabled sleeps between checks of {@code enabled}, and may return early
      */
     ProbeWorker(
             ProbeSchedule times,
@@ -40,7 +42,8 @@ final class ProbeWorker implements Runnable {
             Consumer<String> onFailure,
             Instant startedAt,
             InstantSource clock,
-            Sleeper sleeper) {
+            Sleeper sleeper,
+            Sleeper whileDisabled) {
         this.times = times;
         this.probe = probe;
         this.enabled = enabled;
@@ -49,6 +52,7 @@ final class ProbeWorker implements Runnable {
         this.startedAt = startedAt;
         this.clock = clock;
         this.sleeper = sleeper;
+        this.whileDisabled = whileDisabled;
     }
 
     @Override
@@ -62,8 +66,10 @@ final class ProbeWorker implements Runnable {
             while (!Thread.currentThread().isInterrupted()) {
                 if (enabled.get()) {
                     probeOnce();
+                    sleeper.sleep(times.period());
+                } else {
+                    whileDisabled.sleep(times.period());
                 }
-                sleeper.sleep(times.period());
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -133,7 +133,7 @@ record SimulatedPodWorkersFactory(
                         new ApiConfigMapAndSecretSource(context.client()),
                         new ResourceFieldResolver(capacity)),
                 pod -> Map.of(),
-                new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES)),
+                new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),
                 hooks,
                 events,
                 SimulatedNode.ADDRESS);

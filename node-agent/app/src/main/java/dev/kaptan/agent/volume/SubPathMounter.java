@@ -24,7 +24,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 final class SubPathMounter {
 
     /** The mode bits that new directories inherit from the volume's root. */
-    private static final int INHERITED_MODE_BITS = 02777;
+    private static final int INHERITED_MODE_BITS = 07777;
 
     private SubPathMounter() {}
 

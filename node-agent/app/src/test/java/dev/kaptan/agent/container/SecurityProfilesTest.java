@@ -25,9 +25,13 @@ class SecurityProfilesTest {
     @TempDir Path directory;
 
     private SecurityContext merged(Pod pod) {
+        return merged(pod, true);
+    }
+
+    private SecurityContext merged(Pod pod, boolean seccompDefault) {
         var image = new Image("sha256:1", List.of("busybox:1.36"), List.of(), 1, null, null);
         var container = PodContainer.mainContainers(pod).getFirst();
-        var profiles = new SeccompProfileLoader(directory.resolve("seccomp"));
+        var profiles = new SeccompProfileLoader(directory.resolve("seccomp"), seccompDefault);
         return new SecurityContextMerger(pod, container, image, profiles).merge();
     }
 
@@ -63,6 +67,17 @@ class SecurityProfilesTest {
         Files.writeString(folder.resolve("strict.json"), "{\"defaultAction\": \"SCMP_ACT_ERRNO\"}");
         assertThat(merged(withSeccomp("team/strict.json")).seccompProfile())
                 .isEqualTo("{\"defaultAction\": \"SCMP_ACT_ERRNO\"}");
+    }
+
+    @Test
+    void aContainerWithoutAProfileIsConfinedUnlessTheNodeTurnsThatOff() {
+        var pod = TestPods.pod("Always", TestPods.container("app"));
+        assertThat(merged(pod, true).seccompProfile()).isNull();
+        assertThat(merged(pod, false).seccompProfile()).isEqualTo("unconfined");
+
+        var confined = withSeccomp("");
+        confined.getSpec().getSecurityContext().getSeccompProfile().setType("RuntimeDefault");
+        assertThat(merged(confined, false).seccompProfile()).isNull();
     }
 
     @Test

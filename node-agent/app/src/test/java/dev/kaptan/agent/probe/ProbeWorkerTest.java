@@ -39,7 +39,8 @@ class ProbeWorkerTest {
                             if (left.isEmpty()) {
                                 throw new InterruptedException();
                             }
-                        })
+                        },
+                        pauses::add)
                 .run();
         Thread.interrupted(); // clears the interrupt that stopped the worker
     }

@@ -12,10 +12,29 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class SubPathMounterTest {
 
     @TempDir Path directory;
+
+    @Test
+    void newDirectoriesHaveTheModeOfTheVolume() throws Exception {
+        var volume = Files.createDirectory(directory.resolve("volume"));
+        Files.setAttribute(volume, "unix:mode", 03777);
+        try {
+            SubPathMounter.of(volume, "new/part", directory.resolve("target"), true);
+
+            for (var created : List.of("new", "new/part")) {
+                assertThat(
+                                (Integer) Files.getAttribute(volume.resolve(created), "unix:mode")
+                                        & 07777)
+                        .isEqualTo(03777);
+            }
+        } finally {
+            HostMounts.unmountBelow(directory);
+        }
+    }
 
     /** Users mount disks below directories that their Pods use. */
     @Test

@@ -75,7 +75,7 @@ public final class CriRuntime implements ContainerRuntime {
                         Thread.ofPlatform().daemon().name("engine-watchdog").factory());
         var streams = new StreamingServerClient(settings.callTimeout(), watchdog);
         this.execs = new CriExecClient(criClient, streams);
-        this.attachments = new CriAttachClient(criClient, containers, streams);
+        this.attachments = new CriAttachClient(criClient, streams);
         this.ports = new CriPortForwarder(criClient, streams);
         this.logs = new CriLogService(criClient, settings, containers, InstantSource.system());
         this.statsProvider = new CriStatsProvider(criClient, containers);

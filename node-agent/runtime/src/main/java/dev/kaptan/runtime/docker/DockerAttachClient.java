@@ -1,14 +1,10 @@
 package dev.kaptan.runtime.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.http.EngineStream;
-
-import java.io.IOException;
 
 /** Attaches to the main process of a container. */
 final class DockerAttachClient {
@@ -39,7 +35,7 @@ final class DockerAttachClient {
                 stream,
                 options,
                 (width, height) -> resize(containerId, width, height),
-                () -> exitCode(containerId),
+                () -> 0,
                 () -> {});
     }
 
@@ -71,26 +67,5 @@ final class DockerAttachClient {
                                 .resizeContainerCmd(containerId)
                                 .withSize(height, width)
                                 .exec());
-    }
-
-    /** Waits for the container to exit and returns its exit code. */
-    private int exitCode(String containerId) throws InterruptedException {
-        try (EngineStream wait =
-                DockerExceptionTranslator.translated(
-                        Kind.EXEC,
-                        () ->
-                                engine.http().stream(
-                                        "POST", "/containers/" + containerId + "/wait"))) {
-            JsonNode end = engine.json().readTree(wait.in());
-            return end.path("StatusCode").asInt();
-        } catch (IOException e) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException("interrupted while waiting for a container");
-            }
-            throw ContainerRuntimeException.of(
-                    Kind.ENGINE_UNAVAILABLE,
-                    "lost the connection to the engine while waiting: " + e.getMessage(),
-                    e);
-        }
     }
 }

@@ -45,6 +45,8 @@ import java.util.Map;
  *     dataDir}
  * @param allowedUnsafeSysctls sysctls that Pods may set in addition to the safe ones, such as
  *     {@code net.core.somaxconn} or {@code kernel.msg*}; same as the kubelet option
+ * @param seccompDefault whether containers without a seccomp profile get {@code RuntimeDefault}
+ *     instead of {@code Unconfined}; same as the kubelet option, which is off by default
  * @param pullRecordsDir directory that records which credentials pulled each image; agents that
  *     share an engine must share it. Defaults to {@code image-pulls} in {@code dataDir}
  * @param toolsDir directory where {@code kaptan up} unpacks {@code nft} and other programs that the
@@ -74,6 +76,7 @@ public record AgentProperties(
         @Nullable String hostPortAddress,
         @Nullable Path staticPodPath,
         @DefaultValue List<String> allowedUnsafeSysctls,
+        @DefaultValue("true") boolean seccompDefault,
         @Nullable Path pullRecordsDir,
         @Nullable Path toolsDir) {
 

@@ -21,6 +21,7 @@ import dev.kaptan.service.http.SecondaryAddressListener;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.ServerConnector;
 import org.springframework.boot.jetty.ConfigurableJettyWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -51,6 +52,8 @@ public class KubeletApiConfiguration {
 
     /** Limit on concurrent volume copies; more would only slow each other down. */
     private static final int MAX_CONCURRENT_COPIES = 4;
+
+    private static final int HEADER_BYTES = 1 << 20;
 
     private static final long COPY_THREAD_STACK_SIZE = 8 << 20;
 
@@ -83,6 +86,19 @@ public class KubeletApiConfiguration {
                                 (ServerConnector) server.getConnectors()[0], bridge));
             }
         };
+    }
+
+    /**
+     * Accepts request lines as long as the kubelet does, because they hold the command of an exec.
+     */
+    @Bean
+    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> longRequestLines() {
+        return factory ->
+                factory.addServerCustomizers(server ->
+                        server.getConnectors()[0]
+                                .getConnectionFactory(HttpConnectionFactory.class)
+                                .getHttpConfiguration()
+                                .setRequestHeaderSize(HEADER_BYTES));
     }
 
     private static InetAddress address(AgentProperties properties) {

@@ -134,7 +134,8 @@ class ContainerResolverTest {
         runtime.withImage("busybox:1.36").updatePodCidr("10.244.0.0/24");
         var identity = PodAccessors.identity(pod);
         var sandbox = runtime.runSandbox(SandboxSpec.plain(identity, 0));
-        var specs = new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none")));
+        var specs =
+                new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none"), true));
         var image = Objects.requireNonNull(runtime.image("busybox:1.36"));
         for (int attempt = 0; attempt < 2; attempt++) {
             var run =

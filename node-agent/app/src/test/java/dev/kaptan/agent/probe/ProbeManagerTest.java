@@ -1,0 +1,90 @@
+package dev.kaptan.agent.probe;
+
+import dev.kaptan.agent.container.ContainerSpecFactory;
+import dev.kaptan.agent.container.SeccompProfileLoader;
+import dev.kaptan.agent.handler.ProbeOrHookRunner;
+import dev.kaptan.agent.plan.ObservedPod;
+import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
+import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.testing.TestPods;
+import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+
+class ProbeManagerTest {
+
+    private static final class SilentListener implements ProbeManager.ProbeListener {
+        @Override
+        public void changed(Pod pod) {}
+
+        @Override
+        public void unhealthy(Pod pod, String container, String message) {}
+    }
+
+    private final InMemoryContainerRuntime runtime =
+            new InMemoryContainerRuntime(
+                    Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
+
+    private ObservedPod start(Pod pod) {
+        runtime.withImage("busybox:1.36").updatePodCidr("10.244.0.0/24");
+        var sandbox = runtime.runSandbox(SandboxSpec.plain(PodAccessors.identity(pod), 0));
+        var config =
+                new ContainerSpecFactory.InstanceConfig(
+                        0, 0, runtime.image("busybox:1.36"), Map.of(), List.of());
+        var spec =
+                new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none"), true))
+                        .of(pod, PodContainer.mainContainers(pod).getFirst(), config);
+        String id = runtime.createContainer(sandbox, spec);
+        runtime.startContainer(id);
+        return new ObservedPod(List.of(), List.of(runtime.container(id)));
+    }
+
+    @Test
+    void probesReadinessAsSoonAsTheStartupProbeSucceeds() {
+        var hourly =
+                new ProbeBuilder()
+                        .withNewExec()
+                        .withCommand("true")
+                        .endExec()
+                        .withPeriodSeconds(3600)
+                        .build();
+        var container = TestPods.container("app");
+        container.setReadinessProbe(hourly);
+        container.setStartupProbe(new ProbeBuilder(hourly).withInitialDelaySeconds(1).build());
+        var pod = TestPods.pod("Always", container);
+        var observed = start(pod);
+
+        try (var threads = Executors.newCachedThreadPool()) {
+            var probes =
+                    new ProbeManager(
+                            new ProbeOrHookRunner(runtime),
+                            new SilentListener(),
+                            threads,
+                            Clock.systemUTC());
+            try {
+                probes.syncWorkers(pod, observed, "10.244.0.2");
+
+                Polling.await("readiness")
+                        .until(() ->
+                                probes.health(observed).values().stream()
+                                        .allMatch(results ->
+                                                results.readiness() == ProbeResult.SUCCESS));
+            } finally {
+                probes.stop(pod.getMetadata().getUid());
+            }
+        }
+    }
+}
