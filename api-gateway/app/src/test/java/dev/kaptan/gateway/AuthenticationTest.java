@@ -109,16 +109,15 @@ class AuthenticationTest {
         assertThat(response.body()).startsWith("system:anonymous ");
     }
 
-    /**
-     * HTTP/2 forbids header values that end in a space, so Jetty rejects what curl sends for an
-     * empty token.
-     */
+    /** HTTP/2 forbids white space around a header value, but curl and client-go send it. */
     @Test
-    void reportsAnEmptyToken() throws Exception {
+    void trimsHeaderValuesOverHttp2() throws Exception {
         var client = new RawHttp2Client(gateway, "CN=alice");
-        assertThat(client.get("Bearer "))
-                .contains("\"reason\":\"Unauthorized\"", "\"code\":401", "no token");
-        assertThat(client.get("Bearer a\tb ")).contains("\"code\":400");
+        String plain = client.get("Bearer");
+        assertThat(plain).isNotEmpty().doesNotContain("\"code\":400");
+        assertThat(client.get("Bearer ")).isEqualTo(plain);
+        assertThat(client.get("\tBearer \t")).isEqualTo(plain);
+        assertThat(client.get("Bearer a\r ")).contains("\"code\":400");
     }
 
     private static void assertUnauthorized(HttpResponse<String> response) {

@@ -66,11 +66,22 @@ class GatewayHttpTest {
         assertThat(given.firstValue("Audit-Id")).hasValue("mine");
     }
 
+    @Test
+    void acceptsTheLongestArgumentOfAnExec() throws Exception {
+        engine.on("/long", request -> ScriptedEngine.text("served"));
+        String request =
+                "GET /long?command="
+                        + "x".repeat(128 * 1024)
+                        + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+        assertThat(new RawHttpsClient(gateway, "CN=alice,O=system:masters").exchange(request))
+                .startsWith("HTTP/1.1 200 ");
+    }
+
     /** The limit applies before authentication. */
     @Test
     void rejectsOversizedHeaders() throws Exception {
         String request =
-                "GET /version HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(40_000) + "\r\n\r\n";
+                "GET /version HTTP/1.1\r\nHost: a\r\nX: " + "x".repeat(270_000) + "\r\n\r\n";
         assertThat(new RawHttpsClient(gateway, "CN=alice").exchange(request))
                 .startsWith("HTTP/1.1 431 ")
                 .contains("\"kind\":\"Status\"");

@@ -110,6 +110,16 @@ class PriorityAndFairnessTest {
     }
 
     @Test
+    void publishesTheSeatsOfAPriorityLevelBeforeItsFirstRequest() throws Exception {
+        try (var gateway = gateway(QUEUE)) {
+            assertThat(gateway.get(gateway.admin(), "/metrics").body())
+                    .contains(
+                            "apiserver_flowcontrol_nominal_limit_seats{priority_level=\"one\"}"
+                                    + " 2.0");
+        }
+    }
+
+    @Test
     void aLightClientIsServedBeforeTheBacklogOfAHeavyOne() throws Exception {
         try (var gateway = gateway(QUEUE)) {
             var loud = gateway.clientOf("CN=loud,O=system:masters");

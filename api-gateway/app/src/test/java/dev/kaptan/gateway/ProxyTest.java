@@ -27,7 +27,9 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
@@ -265,6 +267,17 @@ class ProxyTest {
         var response = gateway.get(gateway.admin(), PROXY + "?q=1");
         assertThat(response.statusCode()).isEqualTo(301);
         assertThat(response.headers().firstValue("Location")).contains(PROXY + "/?q=1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
+    void sendsOtherMethodsToTheBackendsRootWithoutARedirect(String method) throws Exception {
+        serve("", (in, out) -> write(out, "HTTP/1.1 204 No Content\r\n\r\n"));
+        var request =
+                gateway.request(PROXY).method(method, HttpRequest.BodyPublishers.noBody()).build();
+        assertThat(gateway.admin().send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
+                .isEqualTo(204);
+        assertThat(heads.take()).startsWith(method + " / HTTP/1.1");
     }
 
     @Test

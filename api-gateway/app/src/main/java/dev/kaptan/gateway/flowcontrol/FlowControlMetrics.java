@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.flowcontrol;
 
+import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.RequestClassification;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
@@ -7,6 +8,8 @@ import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,11 +25,17 @@ public final class FlowControlMetrics {
 
     private final LongAdder reading;
     private final LongAdder mutating;
+    private final MultiGauge nominalSeats;
+    private volatile FlowControlRules published = FlowControlRules.NONE;
 
     public FlowControlMetrics(MeterRegistry meters) {
         this.meters = meters;
         reading = inFlight("readOnly");
         mutating = inFlight("mutating");
+        nominalSeats =
+                MultiGauge.builder("apiserver.flowcontrol.nominal.limit.seats")
+                        .description("Seats of a priority level before lending and borrowing")
+                        .register(meters);
     }
 
     private LongAdder inFlight(String kind) {
@@ -56,6 +65,21 @@ public final class FlowControlMetrics {
                 .description("Requests queued for a seat")
                 .tag("priority_level", level)
                 .register(meters);
+    }
+
+    /** Publishes the nominal seats of all priority levels if the rules have changed. */
+    void publishLimits(FlowControlRules rules, FlowControlGate gate) {
+        if (rules != published) {
+            published = rules;
+            nominalSeats.register(
+                    rules.levels().stream()
+                            .map(level ->
+                                    MultiGauge.Row.of(
+                                            Tags.of("priority_level", level.name()),
+                                            gate.nominalSeats(rules, level.name())))
+                            .toList(),
+                    true);
+        }
     }
 
     void recordRejection(RequestClassification requestClassification, String reason) {

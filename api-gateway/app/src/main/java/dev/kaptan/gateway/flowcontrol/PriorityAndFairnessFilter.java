@@ -64,6 +64,7 @@ public final class PriorityAndFairnessFilter implements Filter {
         var request = (HttpServletRequest) servlet;
         var requestContext = RequestContext.of(request);
         var current = rules.get();
+        metrics.publishLimits(current, gate);
         var requestClassification =
                 requestContext.isLongRunning() && !requestContext.info().verb().equals("watch")
                         ? null

@@ -21,6 +21,9 @@ import javax.net.ssl.SSLContext;
 /** Proxies requests to Pods, Services and nodes, like upstream's UpgradeAwareHandler. */
 public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
 
+    /** Clients would repeat a redirected request with any other method as a GET. */
+    private static final Set<String> REDIRECTED = Set.of("GET", "HEAD");
+
     private final @Nullable SSLContext nodes;
     private final SSLContext others;
     private final ProxyExchange exchange;
@@ -42,7 +45,9 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
     public void forward(Proxy target, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         var upgrade = ProxyExchange.upgrade(request);
-        if (target.path().isEmpty() && upgrade.isEmpty()) {
+        if (target.path().isEmpty()
+                && upgrade.isEmpty()
+                && REDIRECTED.contains(request.getMethod())) {
             redirectToRoot(request, response);
             return;
         }

@@ -29,7 +29,11 @@ final class HttpsConnectorFactory {
     /** The limit on HTTP/2 resets and pings, against rapid reset attacks (CVE-2023-44487). */
     private static final int CONTROL_FRAMES_PER_SECOND = 1000;
 
-    private static final int HEADER_BYTES = 32 * 1024;
+    /**
+     * The limit on the request line and headers, which hold the command of an exec. It is a quarter
+     * of upstream's, because it applies before authentication.
+     */
+    private static final int HEADER_BYTES = 256 * 1024;
 
     /** Longer than the interval between bookmarks, so that idle watches stay open. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
@@ -54,7 +58,7 @@ final class HttpsConnectorFactory {
     }
 
     private static HTTP2ServerConnectionFactory http2(HttpConfiguration http) {
-        var http2 = new HTTP2ServerConnectionFactory(http);
+        var http2 = new TrimmingHttp2ConnectionFactory(http);
         http2.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
         http2.setRateControlFactory(new WindowRateControl.Factory(CONTROL_FRAMES_PER_SECOND));
         // Disables WebSocket over HTTP/2 (RFC 8441), because streams to kubelets take over the

@@ -7,7 +7,6 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.MimeTypes;
-import org.eclipse.jetty.http2.hpack.HpackException;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
@@ -25,11 +24,6 @@ final class StatusErrorHandler extends ErrorHandler {
     private static final HttpField JSON =
             new HttpField(HttpHeader.CONTENT_TYPE, MimeTypes.Type.APPLICATION_JSON.asString());
 
-    private static final byte[] NO_TOKEN =
-            body(
-                    HttpStatus.UNAUTHORIZED_401,
-                    "Unauthorized: the Authorization header has no token after Bearer");
-
     @Override
     protected void generateResponse(
             Request request,
@@ -39,26 +33,7 @@ final class StatusErrorHandler extends ErrorHandler {
             @Nullable Throwable cause,
             Callback callback) {
         response.getHeaders().put(JSON);
-        if (isEmptyToken(cause)) {
-            response.setStatus(HttpStatus.UNAUTHORIZED_401);
-            response.write(true, ByteBuffer.wrap(NO_TOKEN), callback);
-        } else {
-            response.write(true, ByteBuffer.wrap(body(code, message)), callback);
-        }
-    }
-
-    /**
-     * Returns whether Jetty rejected an empty bearer token, as sent by scripts with an unset
-     * variable. HTTP/2 forbids header values that end in a space (RFC 9113, 8.2.1).
-     */
-    private static boolean isEmptyToken(@Nullable Throwable cause) {
-        for (var each = cause; each != null; each = each.getCause()) {
-            if (each instanceof HpackException.StreamException
-                    && String.valueOf(each.getMessage()).endsWith(" value Bearer ")) {
-                return true;
-            }
-        }
-        return false;
+        response.write(true, ByteBuffer.wrap(body(code, message)), callback);
     }
 
     private static byte[] body(int code, @Nullable String message) {

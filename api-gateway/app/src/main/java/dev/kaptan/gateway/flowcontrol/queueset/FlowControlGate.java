@@ -47,10 +47,7 @@ public final class FlowControlGate {
         try {
             synchronized (seats) {
                 long now = nanoClock.getAsLong();
-                if (rules != configured) {
-                    started = seats.configure(rules.levels(), now);
-                    configured = rules;
-                }
+                started = configure(rules, now);
                 return seats.arrive(requestClassification.level().name(), hash, now);
             }
         } finally {
@@ -69,6 +66,24 @@ public final class FlowControlGate {
                         requestClassification.distinguisher());
         hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
         return hash ^ (hash >>> 33);
+    }
+
+    private List<SeatTicket> configure(FlowControlRules rules, long now) {
+        if (rules == configured) {
+            return List.of();
+        }
+        configured = rules;
+        return seats.configure(rules.levels(), now);
+    }
+
+    /** Applies the rules and returns the nominal seats of a priority level; 0 if it is exempt. */
+    public int nominalSeats(FlowControlRules rules, String level) {
+        List<SeatTicket> started;
+        synchronized (seats) {
+            started = configure(rules, nanoClock.getAsLong());
+        }
+        wake(started);
+        return count(level, PriorityLevelQueues::nominal);
     }
 
     private static long mixed(long hash, String text) {
