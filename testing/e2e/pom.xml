@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kaptan-e2e</artifactId>
   <name>Kaptan :: e2e</name>
-  <description>Tests of Kubernetes' public conformance list, runnable against any cluster</description>
+  <description>Kaptan's e2e regression suite, runnable against any cluster</description>
 
   <dependencies>
     <dependency>
