@@ -100,6 +100,9 @@ class DocumentsTest {
         assertThat(url).endsWith(document.headers().get("ETag").replace("\"", ""));
         assertThat(document.headers().get("Cache-Control")).contains("immutable");
         assertThat(tree(document).path("components").path("schemas").isEmpty()).isFalse();
+        assertThat(tree(document).findValues("parameters"))
+                .isNotEmpty()
+                .noneMatch(list -> list.isArray() && list.isEmpty());
         var old = url.replaceFirst("hash=.*", "hash=0");
         var moved = (ApiResponse.Document) cluster.send(call("GET", old, ""));
         assertThat(moved.code()).isEqualTo(301);

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -169,4 +170,10 @@ public interface KindStrategy {
     default Map<String, ObjectNode> openApiDefinitions() {
         return Map.of();
     }
+
+    /**
+     * Adds the schema from which {@link #openApiDefinitions} are built to a digest, without
+     * building them.
+     */
+    default void digestOpenApiSchema(MessageDigest digest) {}
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.openapi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
@@ -7,6 +9,7 @@ import dev.kaptan.api.model.openapi.OpenApiOperation.GroupVersionKind;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -91,6 +94,30 @@ public final class OpenApiDocumentBuilder {
     /** Returns whether {@code other} would build the same OpenAPI v3 document for this path. */
     public boolean hasSameV3(String path, OpenApiDocumentBuilder other) {
         return Objects.equals(byV3Path.get(path), other.byV3Path.get(path));
+    }
+
+    /**
+     * Adds everything that distinguishes one of {@link #v3Paths} within a release of Kaptan to a
+     * digest, without building its document.
+     */
+    public void digestV3(String path, MessageDigest digest) {
+        digest.update(gitVersion.getBytes(UTF_8));
+        for (Kind kind : byV3Path.getOrDefault(path, List.of())) {
+            var served =
+                    List.of(
+                            kind.apiVersion(),
+                            kind.kind(),
+                            kind.plural(),
+                            kind.listKind(),
+                            kind.namespaced(),
+                            kind.verbs(),
+                            kind.subresources(),
+                            kind.returnsDeletedObject(),
+                            kind.selectableFields(),
+                            kind.definition());
+            digest.update(served.toString().getBytes(UTF_8));
+            kind.strategy().digestOpenApiSchema(digest);
+        }
     }
 
     private static String v3Path(String group, String version) {

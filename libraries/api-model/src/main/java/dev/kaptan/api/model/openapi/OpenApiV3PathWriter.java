@@ -18,8 +18,7 @@ final class OpenApiV3PathWriter {
         for (OpenApiOperation operation : item.operations()) {
             json.set(operation.method(), operation(operation));
         }
-        var parameters = json.putArray("parameters");
-        item.parameters().forEach(parameter -> parameters.add(parameter(parameter)));
+        addParameters(json, item.parameters());
     }
 
     private static ObjectNode operation(OpenApiOperation operation) {
@@ -28,8 +27,7 @@ final class OpenApiV3PathWriter {
                         .put("description", operation.description())
                         .put("operationId", operation.id());
         json.putArray("tags").add(operation.tag());
-        var parameters = json.putArray("parameters");
-        operation.parameters().forEach(each -> parameters.add(parameter(each)));
+        addParameters(json, operation.parameters());
         if (!operation.request().isEmpty()) {
             ObjectNode body = json.putObject("requestBody");
             body.put("required", !operation.method().equals("delete"));
@@ -59,6 +57,10 @@ final class OpenApiV3PathWriter {
 
     private static void setReference(ObjectNode media, String definition) {
         media.putObject("schema").put("$ref", OpenApiV3SchemaConverter.REF + definition);
+    }
+
+    private static void addParameters(ObjectNode json, List<OpenApiParameter> parameters) {
+        parameters.forEach(each -> json.withArrayProperty("parameters").add(parameter(each)));
     }
 
     private static ObjectNode parameter(OpenApiParameter parameter) {

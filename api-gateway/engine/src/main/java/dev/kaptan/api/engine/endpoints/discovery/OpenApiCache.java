@@ -10,6 +10,7 @@ import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -47,8 +48,13 @@ final class OpenApiCache {
 
     private static final Executor V3_BUILDER = builder("openapi-v3");
 
+    /** Kaptan's version, which stands for the built-in definitions; null outside a jar. */
+    private static final String RELEASE =
+            String.valueOf(OpenApiCache.class.getPackage().getImplementationVersion());
+
     private final OpenApiDocumentBuilder documents;
     private final Set<String> v3Paths;
+    private final Map<String, String> v3Hashes = new ConcurrentHashMap<>();
     private final Map<String, Future<HashedDocument>> built = new ConcurrentHashMap<>();
 
     /**
@@ -91,9 +97,12 @@ final class OpenApiCache {
     OpenApiCache with(Kinds others) {
         var next = new OpenApiCache(others, fragments);
         for (String path : v3Paths) {
-            var document = built.get(path);
-            if (document != null && next.documents.hasSameV3(path, documents)) {
-                next.built.put(path, document);
+            if (v3Hashes.containsKey(path) && next.documents.hasSameV3(path, documents)) {
+                next.v3Hashes.put(path, v3Hash(path));
+                var document = built.get(path);
+                if (document != null) {
+                    next.built.put(path, document);
+                }
             }
         }
         return next;
@@ -116,18 +125,29 @@ final class OpenApiCache {
         if (!v3Paths.contains(path)) {
             throw ApiException.unknownPath();
         }
-        return encoded(path, V3_BUILDER, () -> documents.v3(path));
+        return new HashedDocument(
+                encoded(path, V3_BUILDER, () -> documents.v3(path)).content(), v3Hash(path));
     }
 
-    /**
-     * Returns the {@code /openapi/v3} index: the URL of each document, including a content hash.
-     */
+    /** Hashes what a document is built from, so that the index need not build all documents. */
+    private String v3Hash(String path) {
+        return v3Hashes.computeIfAbsent(
+                path,
+                absent -> {
+                    var digest = DocumentHashes.entityTagDigest();
+                    digest.update(RELEASE.getBytes(StandardCharsets.UTF_8));
+                    documents.digestV3(path, digest);
+                    return DocumentHashes.entityTag(digest);
+                });
+    }
+
+    /** Returns the {@code /openapi/v3} index: the URL of each document, including its hash. */
     ObjectNode v3Index() {
         ObjectNode index = Json.object();
         ObjectNode paths = index.putObject("paths");
         for (String path : v3Paths) {
             paths.putObject(path)
-                    .put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + v3(path).hash());
+                    .put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + v3Hash(path));
         }
         return index;
     }

@@ -7,6 +7,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +51,10 @@ final class CrdOpenApiSchemas {
     /** Builds the OpenAPI definitions of the object and its list, keyed by name. */
     Map<String, ObjectNode> all() {
         return Map.of(name(), object(), name() + "List", list());
+    }
+
+    void digestSchema(MessageDigest digest) {
+        digest.update(schema);
     }
 
     /** Returns the OpenAPI definition of a single object. */

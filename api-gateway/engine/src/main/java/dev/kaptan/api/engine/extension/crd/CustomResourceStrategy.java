@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 
@@ -76,6 +77,11 @@ final class CustomResourceStrategy implements KindStrategy {
     @Override
     public Map<String, ObjectNode> openApiDefinitions() {
         return definitions.all();
+    }
+
+    @Override
+    public void digestOpenApiSchema(MessageDigest digest) {
+        definitions.digestSchema(digest);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.kaptan.api.model.schema.SchemaReader;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,11 @@ public final class VirtualKindFactory {
         @Override
         public Map<String, ObjectNode> openApiDefinitions() {
             return openApi.all();
+        }
+
+        @Override
+        public void digestOpenApiSchema(MessageDigest digest) {
+            openApi.digestSchema(digest);
         }
     }
 

@@ -84,7 +84,8 @@ class OpenApiCacheTest {
         var counting = new CountingStrategy(plain.strategy());
         Kind first = plain.with(counting);
         var cache = new OpenApiCache(new Kinds(List.of(first)));
-        List<Callable<Object>> requests = List.of(cache::v2, cache::v2Protobuf, cache::v3Index);
+        List<Callable<Object>> requests =
+                List.of(cache::v2, cache::v2Protobuf, () -> cache.v3("apis/example.com/v1"));
         try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var response :
                     clients.invokeAll(
@@ -117,8 +118,42 @@ class OpenApiCacheTest {
                     new GZIPInputStream(
                             new ByteArrayInputStream(bytes(document.content().gzipped())));
             assertThat(Arrays.mismatch(gzip.readAllBytes(), plain)).isEqualTo(-1);
-            assertThat(document.hash()).isEqualTo(DocumentHashes.entityTag(plain));
         }
+        assertThat(cache.v2().hash())
+                .isEqualTo(DocumentHashes.entityTag(bytes(cache.v2().content())));
+    }
+
+    @Test
+    void theIndexBuildsNoDocument() {
+        Kind plain = kind("example.com", "First", SCHEMA);
+        var counting = new CountingStrategy(plain.strategy());
+        var cache = new OpenApiCache(new Kinds(List.of(plain.with(counting))));
+
+        String index = cache.v3Index().toString();
+
+        assertThat(counting.builds).hasValue(0);
+        assertThat(index).contains("?hash=" + cache.v3("apis/example.com/v1").hash());
+    }
+
+    @Test
+    void theIndexChangesExactlyWithTheKinds() {
+        var cache = new OpenApiCache(new Kinds(List.of(kind("example.com", "First", SCHEMA))));
+        ObjectNode index = cache.v3Index();
+
+        assertThat(indexAfter(cache, kind("example.com", "First", SCHEMA))).isEqualTo(index);
+        assertThat(indexAfter(cache, kind("example.com", "Other", SCHEMA))).isNotEqualTo(index);
+        assertThat(
+                        indexAfter(
+                                cache,
+                                kind(
+                                        "example.com",
+                                        "First",
+                                        "{\"type\":\"object\",\"description\":\"new\"}")))
+                .isNotEqualTo(index);
+    }
+
+    private static ObjectNode indexAfter(OpenApiCache cache, Kind kind) {
+        return cache.with(new Kinds(List.of(kind))).v3Index();
     }
 
     @Test
