@@ -13,6 +13,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -112,6 +114,16 @@ class CertificateRequestsTest {
         grant("signers", "approve", "get", "kubernetes.io/*");
         ObjectNode approved = TestServer.tree(cluster.send(approval));
         assertThat(Json.objectsAt(approved, "status", "conditions")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"approval", "status"})
+    void aSubresourceWriteKeepsItsAnnotations(String subresource) {
+        cluster.post(REQUESTS, object("r", CLIENT, request("CN=bob", keys), ""));
+        cluster.merge(
+                REQUESTS + "/r/" + subresource, "{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}");
+        assertThat(Json.text(cluster.get(REQUESTS + "/r"), "metadata", "annotations", "a"))
+                .isEqualTo("b");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.nimbusds.jwt.SignedJWT;
+
 import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
@@ -94,6 +96,36 @@ class TokenTest {
         assertThat(identity.user().uid()).isEqualTo(Json.text(account, "metadata", "uid"));
         assertThat(identity.user().groups())
                 .contains("system:serviceaccounts", "system:serviceaccounts:default");
+    }
+
+    @Test
+    void onlyTheDefaultTokenOfAPodOutlivesItsAnnouncedExpiry() throws Exception {
+        pod("p");
+        String bound = ",\"boundObjectRef\":{\"kind\":\"Pod\",\"name\":\"p\"}";
+        var response =
+                cluster.post(
+                        ACCOUNTS + "/default/token",
+                        "{\"spec\":{\"expirationSeconds\":3607" + bound + "}}");
+        String extended = Json.text(response, "status", "token");
+        var others =
+                List.of(
+                        token("\"expirationSeconds\":3607"),
+                        token("\"expirationSeconds\":3600" + bound));
+        String foreign = token("\"expirationSeconds\":3607,\"audiences\":[\"vault\"]" + bound);
+        Instant announced = now.get().plusSeconds(3607);
+
+        assertThat(Json.text(response, "status", "expirationTimestamp"))
+                .isEqualTo(announced.toString());
+        assertThat(Json.at(response, "spec", "expirationSeconds").asInt()).isEqualTo(3607);
+        assertThat(SignedJWT.parse(extended).getJWTClaimsSet().getJSONObjectClaim("kubernetes.io"))
+                .containsEntry("warnafter", announced.getEpochSecond());
+        now.set(now.get().plus(Duration.ofDays(364)));
+        assertThat(userOf(extended)).isEqualTo("system:serviceaccount:default:default");
+        others.forEach(
+                other -> assertThatThrownBy(() -> userOf(other)).hasMessageContaining("expired"));
+        assertThatThrownBy(() -> userOf(foreign, "vault")).hasMessageContaining("expired");
+        now.set(now.get().plus(Duration.ofDays(1)));
+        assertThatThrownBy(() -> userOf(extended)).hasMessageContaining("expired");
     }
 
     @Test

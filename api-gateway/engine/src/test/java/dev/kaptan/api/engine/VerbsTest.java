@@ -12,6 +12,8 @@ import dev.kaptan.api.model.json.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -213,6 +215,37 @@ class VerbsTest {
 
         assertThat(tree(cluster.send(call)).at("/rows/0/cells").toString())
                 .startsWith("[\"web\",1,0,");
+    }
+
+    @Test
+    void theItemsOfABuiltInListHaveNoType() {
+        ObjectNode item =
+                cluster.post(DEPLOYMENTS, deployment("web")).remove(List.of("apiVersion", "kind"));
+        var yaml =
+                (ApiResponse.Document)
+                        cluster.send(call("GET", DEPLOYMENTS, "").accepting("application/yaml"));
+
+        assertThat(cluster.get(DEPLOYMENTS).path("items")).containsExactly(item);
+        assertThat(TestServer.text(yaml))
+                .contains("name: web")
+                .doesNotContain("kind: Deployment\n");
+    }
+
+    @Test
+    void appliesJsonThatIsIndentedWithTabs() {
+        String body =
+                "{\n"
+                        + "\t\"apiVersion\":\t\"v1\",\n"
+                        + "\t\"kind\": \"ConfigMap\",\n"
+                        + "\t\"metadata\": {\n"
+                        + "\t\t\"name\": \"a\"\n"
+                        + "\t}\n"
+                        + "}";
+        cluster.send(
+                call("PATCH", MAPS + "/a?fieldManager=m", body)
+                        .typed("application/apply-patch+yaml"));
+
+        assertThat(Json.text(cluster.get(MAPS + "/a"), "kind")).isEqualTo("ConfigMap");
     }
 
     @Test

@@ -140,6 +140,9 @@ class WatchTest {
             assertThat(Json.text(frame, "object", "kind")).isEqualTo("Table");
             assertThat(frame.path("object").path("rows").path(0).path("cells").path(0).asString())
                     .isEqualTo("a");
+            assertThat(Json.at(frame, "object", "columnDefinitions")).isNotEmpty();
+            create("b");
+            assertThat(Json.at(watch.next(), "object", "columnDefinitions").isNull()).isTrue();
         }
     }
 }

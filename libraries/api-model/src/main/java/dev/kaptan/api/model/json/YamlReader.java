@@ -20,6 +20,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -63,7 +64,7 @@ final class YamlReader {
      * @throws MalformedBodyException if the text is not YAML
      */
     static Yaml.ParsedYaml read(byte[] yaml) {
-        var reader = new YamlReader(yaml);
+        var reader = new YamlReader(withoutJsonTabs(yaml));
         try {
             return new Yaml.ParsedYaml(reader.document(), reader.duplicates);
         } catch (MarkedYamlEngineException e) {
@@ -71,6 +72,25 @@ final class YamlReader {
                     "line " + (line(e.getProblemMark()) + 1) + ": " + problem(e));
         } catch (YamlEngineException e) {
             throw MalformedBodyException.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Replaces the tabs in a JSON document, which can only be white space. YAML allows them there
+     * too, but SnakeYAML does not.
+     */
+    private static byte[] withoutJsonTabs(byte[] yaml) {
+        String text = new String(yaml, StandardCharsets.ISO_8859_1);
+        return text.indexOf('\t') >= 0 && isJson(yaml)
+                ? text.replace('\t', ' ').getBytes(StandardCharsets.ISO_8859_1)
+                : yaml;
+    }
+
+    private static boolean isJson(byte[] yaml) {
+        try {
+            return Json.parse(yaml).isContainer();
+        } catch (MalformedBodyException otherYaml) {
+            return false;
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 /**
  * The claims of a ServiceAccount token (KEP-1205, KEP-4193).
  *
+ * @param warnAfter when a token with an extended lifetime should have been replaced, or null
  * @param pod the Pod that the token is bound to, or null
  * @param secret the Secret that the token is bound to, or null
  * @param node the Pod's node, or the Node that the token is bound to if there is no Pod
@@ -23,6 +24,7 @@ public record TokenClaims(
         List<String> audiences,
         Instant issuedAt,
         Instant expiresAt,
+        @Nullable Instant warnAfter,
         String namespace,
         BoundObjectRef serviceAccount,
         @Nullable BoundObjectRef pod,
@@ -46,6 +48,11 @@ public record TokenClaims(
         }
     }
 
+    /** Returns the expiry that the client is told, so that it replaces the token in time. */
+    public Instant announcedExpiry() {
+        return warnAfter == null ? expiresAt : warnAfter;
+    }
+
     String subject() {
         return "system:serviceaccount:" + namespace + ":" + serviceAccount.name();
     }
@@ -57,6 +64,9 @@ public record TokenClaims(
         putIfKnown(kubernetes, "pod", pod);
         putIfKnown(kubernetes, "secret", secret);
         kubernetes.put("serviceaccount", serviceAccount.toMap());
+        if (warnAfter != null) {
+            kubernetes.put("warnafter", warnAfter.getEpochSecond());
+        }
         return new JWTClaimsSet.Builder()
                 .jwtID(id)
                 .issuer(issuer)
@@ -93,6 +103,9 @@ public record TokenClaims(
                         jwt.getAudience(),
                         issued.toInstant(),
                         jwt.getExpirationTime().toInstant(),
+                        kubernetes.get("warnafter") instanceof Number seconds
+                                ? Instant.ofEpochSecond(seconds.longValue())
+                                : null,
                         namespace,
                         account,
                         BoundObjectRef.of(kubernetes.get("pod")),

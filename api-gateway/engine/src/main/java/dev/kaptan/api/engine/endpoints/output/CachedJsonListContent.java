@@ -15,9 +15,11 @@ import java.util.List;
 /**
  * A list response that is streamed object by object from the cached bytes.
  *
+ * @param typedItems whether the items have {@code apiVersion} and {@code kind}
  * @param length the size in bytes, precomputed because counting reads every object
  */
-record CachedJsonListContent(byte[] head, List<CachedObject> objects, long length)
+record CachedJsonListContent(
+        byte[] head, List<CachedObject> objects, boolean typedItems, long length)
         implements Content {
 
     private static final byte[] TAIL = {']', '}'};
@@ -30,8 +32,13 @@ record CachedJsonListContent(byte[] head, List<CachedObject> objects, long lengt
         byte[] empty = Json.bytes(list);
         byte[] head = Arrays.copyOf(empty, empty.length - TAIL.length);
         long commas = Math.max(0, objects.size() - 1);
-        long bytes = objects.stream().mapToLong(object -> object.json().length()).sum();
-        return new CachedJsonListContent(head, objects, empty.length + bytes + commas);
+        boolean typed = ObjectViews.hasTypedListItems(kind);
+        long bytes =
+                objects.stream()
+                        .map(CachedObject::json)
+                        .mapToLong(json -> typed ? json.length() : json.untypedLength())
+                        .sum();
+        return new CachedJsonListContent(head, objects, typed, empty.length + bytes + commas);
     }
 
     /** Returns the size of the list header only, because the objects belong to the cache. */
@@ -49,7 +56,11 @@ record CachedJsonListContent(byte[] head, List<CachedObject> objects, long lengt
                 out.write(',');
             }
             first = false;
-            object.json().writeTo(out);
+            if (typedItems) {
+                object.json().writeTo(out);
+            } else {
+                object.json().writeUntypedTo(out);
+            }
         }
         out.write(TAIL);
     }

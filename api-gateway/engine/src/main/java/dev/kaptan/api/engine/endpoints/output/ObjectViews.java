@@ -18,6 +18,18 @@ final class ObjectViews {
 
     private ObjectViews() {}
 
+    /** Returns whether list items repeat their type. As upstream, only custom resources do. */
+    static boolean hasTypedListItems(Kind kind) {
+        return kind.strategy().customSchema() != null;
+    }
+
+    /** Returns the object as an item of a list, without modifying it. */
+    static ObjectNode listItem(Kind kind, ObjectNode object) {
+        return hasTypedListItems(kind)
+                ? object
+                : Json.object().setAll(object).remove(List.of("apiVersion", "kind"));
+    }
+
     static ObjectNode partialMetadata(ObjectNode object) {
         ObjectNode partial = Json.object();
         partial.put("kind", "PartialObjectMetadata").put("apiVersion", API_VERSION);

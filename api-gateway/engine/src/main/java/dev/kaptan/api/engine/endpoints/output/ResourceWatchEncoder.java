@@ -30,9 +30,16 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
     private final Kind kind;
     private final OutputFormat format;
     private final Clock clock;
+    private final boolean columns;
     private final @Nullable ProtobufEncoder protobuf;
 
     public ResourceWatchEncoder(ServedResource resource, OutputFormat format, Clock clock) {
+        this(resource, format, clock, true);
+    }
+
+    private ResourceWatchEncoder(
+            ServedResource resource, OutputFormat format, Clock clock, boolean columns) {
+        this.columns = columns;
         this.resource = resource;
         this.kind = resource.kind();
         this.format = format;
@@ -41,6 +48,16 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
                 format.syntax() == Syntax.PROTOBUF
                         ? ProtobufResponses.form(kind, format.view())
                         : null;
+    }
+
+    /**
+     * Returns the encoder for all events but a watch's first, whose tables do not repeat the
+     * columns.
+     */
+    public ResourceWatchEncoder forLaterEvents() {
+        return columns && format.view() == View.TABLE
+                ? new ResourceWatchEncoder(resource, format, clock, false)
+                : this;
     }
 
     @Override
@@ -72,7 +89,8 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
 
     private ObjectNode table(long revision, List<ObjectNode> objects) {
         ObjectNode metadata = Json.object().put("resourceVersion", Long.toString(revision));
-        return ObjectViews.table(kind, metadata, objects, format.include(), clock);
+        ObjectNode table = ObjectViews.table(kind, metadata, objects, format.include(), clock);
+        return columns ? table : table.putNull("columnDefinitions");
     }
 
     private static byte[] frame(String type, byte[] object) {
@@ -121,6 +139,7 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
     public boolean equals(Object other) {
         return other instanceof ResourceWatchEncoder form
                 && form.kind == kind
+                && form.columns == columns
                 && form.format.equals(format);
     }
 

@@ -133,7 +133,7 @@ public final class ResponseEncoder {
 
     private UnaryOperator<ObjectNode> item(Kind kind, OutputFormat format) {
         return switch (format.view()) {
-            case OBJECT -> object -> object;
+            case OBJECT -> object -> ObjectViews.listItem(kind, object);
             case METADATA -> ObjectViews::partialMetadata;
             case TABLE -> object -> ObjectViews.row(kind, object, format.include(), clock);
         };

@@ -60,6 +60,7 @@ public final class MetricsApi {
         ObjectNode list = Json.object();
         list.put("kind", kind.listKind()).put("apiVersion", kind.apiVersion());
         list.putObject("metadata");
+        items.forEach(item -> item.remove(List.of("apiVersion", "kind")));
         list.putArray("items").addAll(items);
         return ResponseEncoder.tree(200, list, format, List.of());
     }

@@ -19,8 +19,8 @@ final class WatchStream {
 
     private final CacheWatcher cacheWatcher;
     private final ListOptions options;
-    private final ResourceWatchEncoder encoder;
     private final Duration timeout;
+    private ResourceWatchEncoder encoder;
 
     WatchStream(
             CacheWatcher cacheWatcher,
@@ -50,17 +50,17 @@ final class WatchStream {
 
     private void writeInitial(Sink sink) throws IOException {
         for (CachedObject object : cacheWatcher.takeInitial()) {
-            sink.frame(encoder.frame(WatchEventType.ADDED, object));
+            send(encoder.frame(WatchEventType.ADDED, object), sink);
         }
         if (Boolean.TRUE.equals(options.sendInitialEvents()) && options.bookmarks()) {
-            sink.frame(encoder.bookmark(cacheWatcher.start(), true));
+            send(encoder.bookmark(cacheWatcher.start(), true), sink);
         }
         sink.flush();
     }
 
     private void write(@Nullable DeliveredEvent delivery, Sink sink) throws IOException {
         if (delivery != null) {
-            sink.frame(delivery.event().frame(encoder));
+            send(delivery.event().frame(encoder), sink);
             if (cacheWatcher.idle()) {
                 sink.flush();
             }
@@ -70,8 +70,13 @@ final class WatchStream {
     private void bookmark(Sink sink) throws IOException {
         long revision = options.bookmarks() ? cacheWatcher.caughtUpTo() : 0;
         if (revision > 0) {
-            sink.frame(encoder.bookmark(revision, false));
+            send(encoder.bookmark(revision, false), sink);
             sink.flush();
         }
+    }
+
+    private void send(byte[] frame, Sink sink) throws IOException {
+        sink.frame(frame);
+        encoder = encoder.forLaterEvents();
     }
 }

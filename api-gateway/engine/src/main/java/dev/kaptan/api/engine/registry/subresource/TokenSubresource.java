@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,14 @@ public final class TokenSubresource {
 
     private static final long DEFAULT_SECONDS = 3600;
     private static final long MIN_SECONDS = 600;
+
+    /**
+     * The lifetime that admission requests for a Pod's default token. As upstream, such a token
+     * lasts {@link #EXTENSION} instead, because some applications read it only once.
+     */
+    private static final long EXTENDED_SECONDS = 3607;
+
+    private static final Duration EXTENSION = Duration.ofDays(365);
 
     private final ServedResources resources;
     private final Kind requestKind;
@@ -97,10 +106,10 @@ public final class TokenSubresource {
         claims.audiences().forEach(audiences::add);
         spec.put(
                 "expirationSeconds",
-                claims.expiresAt().getEpochSecond() - claims.issuedAt().getEpochSecond());
+                claims.announcedExpiry().getEpochSecond() - claims.issuedAt().getEpochSecond());
         response.putObject("status")
                 .put("token", tokens.sign(claims))
-                .put("expirationTimestamp", MetadataFields.format(claims.expiresAt()));
+                .put("expirationTimestamp", MetadataFields.format(claims.announcedExpiry()));
     }
 
     private TokenClaims claims(ObjectNode account, ObjectNode body, Instant now) {
@@ -108,12 +117,18 @@ public final class TokenSubresource {
                 Json.at(body, "spec", "audiences").valueStream().map(a -> a.asString("")).toList();
         JsonNode bound = Json.at(body, "spec", "boundObjectRef");
         BoundObjects to = bound(account, bound);
+        Instant expiry = now.plusSeconds(seconds(body));
+        boolean extended =
+                to.pod() != null
+                        && seconds(body) == EXTENDED_SECONDS
+                        && audiences.stream().allMatch(tokens.issuer()::equals);
         return new TokenClaims(
                 UidGenerator.next(random),
                 tokens.issuer(),
                 audiences,
                 now,
-                now.plusSeconds(seconds(body)),
+                extended ? now.plus(EXTENSION) : expiry,
+                extended ? expiry : null,
                 MetadataFields.namespace(account),
                 reference(account),
                 to.pod(),

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 public final class JsonWithResourceVersion {
 
     private static final byte[] METADATA = "\"metadata\":{".getBytes(US_ASCII);
+    private static final byte[] UNTYPED_START = "{\"metadata\":{".getBytes(US_ASCII);
     private static final byte[] REVISION = "\"resourceVersion\":\"".getBytes(US_ASCII);
 
     private final byte[] stored;
@@ -70,6 +71,18 @@ public final class JsonWithResourceVersion {
 
     public void writeTo(OutputStream out) throws IOException {
         out.write(stored, 0, open);
+        out.write(inserted);
+        out.write(stored, rest, stored.length - rest);
+    }
+
+    /** Returns the length without {@code apiVersion} and {@code kind}. */
+    public int untypedLength() {
+        return length() - open + UNTYPED_START.length;
+    }
+
+    /** Writes the JSON without {@code apiVersion} and {@code kind}, which precede the metadata. */
+    public void writeUntypedTo(OutputStream out) throws IOException {
+        out.write(UNTYPED_START);
         out.write(inserted);
         out.write(stored, rest, stored.length - rest);
     }

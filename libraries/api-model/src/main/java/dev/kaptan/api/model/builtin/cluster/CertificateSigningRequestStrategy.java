@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -121,7 +122,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         }
     }
 
-    /** The {@code approval} subresource changes only the conditions. */
+    /** The {@code approval} subresource changes only the conditions and the metadata. */
     @Override
     public @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
         return subresource.equals("approval") ? new ApprovalStrategy() : null;
@@ -133,7 +134,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         public void prepare(ObjectNode request, ObjectNode old) {
             JsonNode conditions = Json.at(request, "status", "conditions");
             KindStrategySupport.restoreField(request, old, "spec");
-            KindStrategySupport.restoreField(request, old, "metadata");
+
             KindStrategySupport.restoreField(request, old, "status");
             ObjectNode status = Json.ensureObject(request, "status");
             status.remove("conditions");
@@ -145,6 +146,7 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         @Override
         public List<Cause> validate(ObjectNode request, ObjectNode old) {
             var errors = new FieldErrors();
+            ObjectMetaValidation.validateUpdate(request, old, errors);
             CsrConditionValidation.validate(request, old, errors);
             return errors.causes();
         }
