@@ -59,9 +59,13 @@ class PolicyStatusControllerTest {
                                 found.getStatus() != null
                                         && expected.equals(
                                                 found.getStatus().getObservedGeneration()));
-        return policy.getStatus().getTypeChecking().getExpressionWarnings().stream()
-                .map(PolicyStatusControllerTest::text)
-                .toList();
+        // As upstream, applying an empty typeChecking over one with warnings removes it.
+        var checking = policy.getStatus().getTypeChecking();
+        return checking == null
+                ? List.of()
+                : checking.getExpressionWarnings().stream()
+                        .map(PolicyStatusControllerTest::text)
+                        .toList();
     }
 
     private static String text(ExpressionWarning warning) {
