@@ -31,7 +31,7 @@ final class DocumentResponseWriter {
         response.setStatus(document.code());
         response.setContentType(document.contentType());
         document.headers().forEach(response::setHeader);
-        document.warnings().forEach(text -> response.addHeader("Warning", warning(text)));
+        document.warningHeaders().forEach(value -> response.addHeader("Warning", value));
         var gzipped = document.content().gzipped();
         boolean indented = gzipped == null && shouldPrettyPrint(document, request);
         if (isNotModified(document, request)) {
@@ -100,15 +100,6 @@ final class DocumentResponseWriter {
                 && request.getMethod().equals("GET")
                 && accepted != null
                 && accepted.contains("gzip");
-    }
-
-    /**
-     * Formats a Warning header (RFC 7234 section 5.5): code 299, no agent, and the text as a quoted
-     * string.
-     */
-    private static String warning(String text) {
-        var quoted = text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
-        return "299 - \"" + quoted + "\"";
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.endpoints.output.OutputFormat;
 import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.status.ApiException;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -25,6 +26,8 @@ public final class StatusWriter {
         var document = ResponseEncoder.tree(failure.code(), tree, format, List.of());
         response.setStatus(document.code());
         response.setContentType(document.contentType());
+        failure.warnings()
+                .forEach(text -> response.addHeader("Warning", ApiResponse.warningHeader(text)));
         var details = failure.status().details();
         if (details != null && details.retryAfterSeconds() > 0) {
             response.setHeader("Retry-After", String.valueOf(details.retryAfterSeconds()));

@@ -21,6 +21,7 @@ import dev.kaptan.api.engine.registry.write.WriteScope;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 
+import java.util.List;
 import java.util.Objects;
 
 /** Dispatches a resource request to the handler for its verb. */
@@ -45,8 +46,14 @@ record ResourceRequestDispatcher(
                 registry.current().require(info.apiGroup(), info.apiVersion(), info.resource());
         ResourceRoutes.require(resource.kind(), request);
         String deprecation = resource.kind().strategy().deprecationWarning();
-        ApiResponse response = serve(resource, request);
-        return deprecation.isEmpty() ? response : response.warning(deprecation);
+        if (deprecation.isEmpty()) {
+            return serve(resource, request);
+        }
+        try {
+            return serve(resource, request).warning(deprecation);
+        } catch (ApiException e) {
+            throw e.afterWarnings(List.of(deprecation));
+        }
     }
 
     private ApiResponse serve(ServedResource resource, ApiRequest request) {

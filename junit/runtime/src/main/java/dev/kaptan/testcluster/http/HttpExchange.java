@@ -202,6 +202,10 @@ record HttpExchange(Request request, Response response, Callback callback) {
             abort();
             return;
         }
+        rejection
+                .warnings()
+                .forEach(text ->
+                        response.getHeaders().add("Warning", ApiResponse.warningHeader(text)));
         var details = rejection.status().details();
         if (details != null && details.retryAfterSeconds() > 0) {
             response.getHeaders().put("Retry-After", details.retryAfterSeconds());

@@ -5,8 +5,10 @@ import dev.kaptan.api.model.status.Status.Details;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Thrown when an API request fails, with the Status to return to the client. Messages and codes
@@ -18,15 +20,20 @@ public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Status status;
+    private final transient List<String> warnings;
 
     private ApiException(Status status) {
-        super(status.message(), null, false, false);
+        this(status, null, List.of());
+    }
+
+    private ApiException(Status status, @Nullable Throwable cause, List<String> warnings) {
+        super(status.message(), cause, false, cause != null);
         this.status = status;
+        this.warnings = warnings;
     }
 
     private ApiException(Status status, Throwable cause) {
-        super(status.message(), cause);
-        this.status = status;
+        this(status, cause, List.of());
     }
 
     /** Wraps a Status that another component returned. */
@@ -36,6 +43,21 @@ public final class ApiException extends RuntimeException {
 
     public Status status() {
         return status;
+    }
+
+    /** Returns the messages for the Warning headers of the response. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns this failure with the warnings of earlier steps of its request. */
+    public ApiException afterWarnings(Collection<String> earlier) {
+        return earlier.isEmpty()
+                ? this
+                : new ApiException(
+                        status,
+                        getCause(),
+                        Stream.concat(earlier.stream(), warnings.stream()).distinct().toList());
     }
 
     public int code() {

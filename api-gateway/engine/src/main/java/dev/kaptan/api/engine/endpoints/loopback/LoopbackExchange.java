@@ -43,6 +43,11 @@ record LoopbackExchange(HttpExchange exchange) {
     void respond(ApiException rejection) throws IOException {
         var json = rejection.status().toJson().toString().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
+        rejection
+                .warnings()
+                .forEach(text ->
+                        exchange.getResponseHeaders()
+                                .add("Warning", ApiResponse.warningHeader(text)));
         exchange.sendResponseHeaders(
                 rejection.code(), method().equals("HEAD") ? NO_BODY : json.length);
         if (!method().equals("HEAD")) {

@@ -17,6 +17,16 @@ public sealed interface ApiResponse {
     }
 
     /**
+     * Formats a {@code Warning} header (RFC 7234, section 5.5): code 299, no agent, and quoted
+     * text.
+     */
+    static String warningHeader(String text) {
+        String quoted =
+                text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
+        return "299 - \"" + quoted + '"';
+    }
+
+    /**
      * A complete response body.
      *
      * @param warnings the messages for {@code Warning: 299 - "..."} headers
@@ -36,10 +46,7 @@ public sealed interface ApiResponse {
 
         /** Returns the values of the {@code Warning} headers (RFC 7234, section 5.5). */
         public List<String> warningHeaders() {
-            return warnings.stream()
-                    .map(text -> text.replace("\\", "\\\\").replace("\"", "\\\""))
-                    .map(text -> "299 - \"" + text.replaceAll("\\p{Cntrl}", " ") + '"')
-                    .toList();
+            return warnings.stream().map(ApiResponse::warningHeader).toList();
         }
 
         @Override

@@ -6,8 +6,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 
-import java.util.ArrayList;
-
 /** Serves create requests (POST to a collection). */
 public final class CreateHandler {
 
@@ -25,9 +23,9 @@ public final class CreateHandler {
         WriteTarget target = WriteTarget.of(resource, request);
         var decoded = RequestBodyDecoder.object(kind, request);
         RequestBodyDecoder.alignNamespace(decoded.object(), target);
-        WriteResult created = pipeline.create(target, decoded.object());
-        var warnings = new ArrayList<>(decoded.warnings());
-        warnings.addAll(created.warnings());
-        return encoder.object(201, kind, created.object(), format, warnings);
+        WriteResult created =
+                WriteResult.afterWarnings(
+                        decoded.warnings(), () -> pipeline.create(target, decoded.object()));
+        return encoder.object(201, kind, created.object(), format, created.warnings());
     }
 }

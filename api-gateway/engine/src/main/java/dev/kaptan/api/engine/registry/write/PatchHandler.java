@@ -12,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Serves patch requests for an object or its status. */
@@ -44,18 +43,17 @@ public final class PatchHandler {
         Patch patch = Patch.of(resource.kind(), request);
 
         Set<String> warnings = new LinkedHashSet<>();
-        WriteResult result =
-                pipeline.write(
+        var change =
+                UpdateFunction.ofExisting(
                         target,
-                        writeScope,
-                        UpdateFunction.ofExisting(
-                                target,
-                                old -> {
-                                    warnings.clear();
-                                    return patched(target, patch, old, warnings);
-                                }));
-        warnings.addAll(result.warnings());
-        return encoder.object(200, resource.kind(), result.object(), format, List.copyOf(warnings));
+                        old -> {
+                            warnings.clear();
+                            return patched(target, patch, old, warnings);
+                        });
+        WriteResult result =
+                WriteResult.afterWarnings(
+                        warnings, () -> pipeline.write(target, writeScope, change));
+        return encoder.object(200, resource.kind(), result.object(), format, result.warnings());
     }
 
     private static ObjectNode patched(

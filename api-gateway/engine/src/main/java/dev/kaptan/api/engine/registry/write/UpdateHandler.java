@@ -11,8 +11,6 @@ import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.ArrayList;
-
 /** Serves update requests (PUT) for an object or its status. */
 public final class UpdateHandler {
 
@@ -32,19 +30,18 @@ public final class UpdateHandler {
         RequestBodyDecoder.alignNamespace(body, target);
         RequestBodyDecoder.alignName(body, target);
         boolean creates = writeScope == WriteScope.MAIN && mayCreate(resource, body);
+        UpdateFunction replacement =
+                old -> {
+                    if (old == null && !creates) {
+                        throw target.notFound();
+                    }
+                    return body.deepCopy();
+                };
         WriteResult result =
-                pipeline.write(
-                        target,
-                        writeScope,
-                        old -> {
-                            if (old == null && !creates) {
-                                throw target.notFound();
-                            }
-                            return body.deepCopy();
-                        });
-        var warnings = new ArrayList<>(decoded.warnings());
-        warnings.addAll(result.warnings());
-        return encoder.object(result.code(), resource.kind(), result.object(), format, warnings);
+                WriteResult.afterWarnings(
+                        decoded.warnings(), () -> pipeline.write(target, writeScope, replacement));
+        return encoder.object(
+                result.code(), resource.kind(), result.object(), format, result.warnings());
     }
 
     /**

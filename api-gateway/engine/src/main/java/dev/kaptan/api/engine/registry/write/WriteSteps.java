@@ -16,6 +16,7 @@ import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameGenerator;
 import dev.kaptan.api.model.release.DisabledFields;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,8 @@ final class WriteSteps {
                 effects.commit();
             }
             return writeResult;
+        } catch (ApiException e) {
+            throw e.afterWarnings(pendingWrite.effects().warnings());
         }
     }
 
