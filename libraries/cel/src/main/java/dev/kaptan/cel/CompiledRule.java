@@ -67,7 +67,7 @@ record CompiledRule(
         }
         CelProgram message = null;
         String messageError = null;
-        if (!rule.messageExpression().isEmpty()) {
+        if (program != null && !rule.messageExpression().isEmpty()) {
             try {
                 message = environment.compile(rule.messageExpression());
                 if (!message.resultType().equals("string")) {

@@ -7,24 +7,36 @@ import dev.kaptan.cel.value.SetOrMapList;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
-
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.RandomAccess;
 
 /**
  * A list with {@code x-kubernetes-list-type: map}. In {@code a + b}, an element of {@code b}
  * replaces the element of {@code a} that has the same keys.
  */
-final class JsonKeyedList extends JsonList implements SetOrMapList {
+final class JsonKeyedList extends AbstractList<Object> implements SetOrMapList, RandomAccess {
+
+    private final List<Object> elements;
 
     private final List<String> keys;
 
-    JsonKeyedList(JsonNode json, SchemaType type, List<String> keys) {
-        super(json, type);
+    JsonKeyedList(List<Object> elements, List<String> keys) {
+        this.elements = elements;
         this.keys = keys;
+    }
+
+    @Override
+    public Object get(int index) {
+        return elements.get(index);
+    }
+
+    @Override
+    public int size() {
+        return elements.size();
     }
 
     @Override
@@ -57,7 +69,7 @@ final class JsonKeyedList extends JsonList implements SetOrMapList {
                 merged.set(place, element);
             }
         }
-        return merged;
+        return new JsonKeyedList(merged, keys);
     }
 
     private List<@Nullable Object> key(Object element) {

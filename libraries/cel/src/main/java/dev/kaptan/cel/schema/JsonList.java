@@ -8,7 +8,7 @@ import java.util.AbstractList;
 import java.util.RandomAccess;
 
 /** A CEL list that converts its JSON elements on access. */
-class JsonList extends AbstractList<Object> implements RandomAccess {
+final class JsonList extends AbstractList<Object> implements RandomAccess {
 
     private final JsonNode json;
     private final @Nullable SchemaType type;

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * A CEL object backed by a JSON object. Expressions can select only the properties that the schema
- * declares, but equality compares all properties.
+ * declares, but equality compares all properties. As upstream, a null property is absent.
  */
 record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
 
@@ -20,7 +20,7 @@ record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
     public @Nullable Object field(String name) {
         SchemaType.Field field = type.field(name);
         JsonNode value = json.get(field == null ? name : field.jsonName());
-        if (value == null) {
+        if (value == null || value.isNull()) {
             return null;
         }
         return field == null
@@ -32,7 +32,9 @@ record JsonObject(JsonNode json, SchemaType type) implements ObjectValue {
     public Iterable<String> fields() {
         Map<String, String> names = type.namesByProperty();
         List<String> set = new ArrayList<>();
-        json.propertyNames().forEach(property -> set.add(names.getOrDefault(property, property)));
+        json.propertyNames().stream()
+                .filter(json::hasNonNull)
+                .forEach(property -> set.add(names.getOrDefault(property, property)));
         return set;
     }
 

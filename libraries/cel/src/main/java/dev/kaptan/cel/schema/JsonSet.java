@@ -4,19 +4,31 @@ import dev.kaptan.cel.value.CelValues;
 import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.SetOrMapList;
 
-import tools.jackson.databind.JsonNode;
-
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.RandomAccess;
 
 /**
  * A list with {@code x-kubernetes-list-type: set}. Equality ignores order, and {@code +} appends
  * only missing elements.
  */
-final class JsonSet extends JsonList implements SetOrMapList {
+final class JsonSet extends AbstractList<Object> implements SetOrMapList, RandomAccess {
 
-    JsonSet(JsonNode json, SchemaType type) {
-        super(json, type);
+    private final List<Object> elements;
+
+    JsonSet(List<Object> elements) {
+        this.elements = elements;
+    }
+
+    @Override
+    public Object get(int index) {
+        return elements.get(index);
+    }
+
+    @Override
+    public int size() {
+        return elements.size();
     }
 
     @Override
@@ -33,7 +45,7 @@ final class JsonSet extends JsonList implements SetOrMapList {
                 merged.add(element);
             }
         }
-        return merged;
+        return new JsonSet(merged);
     }
 
     private static boolean contains(List<?> list, Object element, CostBudget budget) {

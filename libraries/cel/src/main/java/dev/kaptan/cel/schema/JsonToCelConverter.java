@@ -55,8 +55,10 @@ public final class JsonToCelConverter {
             case LIST ->
                     switch (type.listType()) {
                         case ATOMIC -> new JsonList(json, element(type));
-                        case SET -> new JsonSet(json, element(type));
-                        case MAP -> new JsonKeyedList(json, element(type), type.mapKeys());
+                        case SET -> new JsonSet(new JsonList(json, element(type)));
+                        case MAP ->
+                                new JsonKeyedList(
+                                        new JsonList(json, element(type)), type.mapKeys());
                     };
             case MAP -> new JsonMap(json, element(type));
             case OBJECT -> new JsonObject(json, type);

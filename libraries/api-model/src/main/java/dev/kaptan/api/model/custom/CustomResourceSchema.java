@@ -98,6 +98,22 @@ public final class CustomResourceSchema {
         return StructuralDefaulting.apply(root, object);
     }
 
+    /** Like {@link #prune}, but keeps nulls. */
+    public void pruneUnknown(ObjectNode object) {
+        StructuralPruning.pruneUnknown(resource, object);
+    }
+
+    /**
+     * Prunes and defaults a stored object in place.
+     *
+     * @return whether anything changed
+     */
+    public boolean coerce(ObjectNode stored) {
+        boolean pruned = !StructuralPruning.pruneUnknown(resource, stored).isEmpty();
+        boolean hadNulls = StructuralPruning.dropNulls(resource, stored);
+        return applyDefaults(stored) || pruned || hadNulls;
+    }
+
     /**
      * Validates an object, except for its metadata. An update may keep invalid values (ratcheting,
      * KEP-4008); the CEL rules that they violate become warnings.

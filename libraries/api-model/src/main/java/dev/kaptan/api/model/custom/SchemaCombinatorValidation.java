@@ -33,6 +33,7 @@ final class SchemaCombinatorValidation {
                             "must be false to be structural"),
                     Map.entry("x-kubernetes-embedded-resource", "must be false to be structural"),
                     Map.entry("x-kubernetes-int-or-string", "must be false to be structural"),
+                    Map.entry("x-kubernetes-validations", "must be empty to be structural"),
                     Map.entry("x-kubernetes-list-map-keys", "must be empty to be structural"),
                     Map.entry("x-kubernetes-list-type", "must be undefined to be structural"),
                     Map.entry("x-kubernetes-map-type", "must be undefined to be structural"));

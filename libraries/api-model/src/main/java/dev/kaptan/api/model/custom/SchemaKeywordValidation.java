@@ -121,7 +121,7 @@ final class SchemaKeywordValidation {
                     "must not be set" + schemaLocation.noDefaults());
         }
         for (String keyword : FORBIDDEN) {
-            if (UnsupportedSchemaKeywords.isPresent(schema.path(keyword))) {
+            if (UnsupportedSchemaKeywords.isUsed(schema, keyword)) {
                 fieldErrors.forbidden(
                         schemaLocation.path() + "." + keyword, keyword + " is not supported");
             }

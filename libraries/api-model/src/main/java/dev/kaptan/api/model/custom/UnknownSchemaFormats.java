@@ -14,6 +14,8 @@ import java.util.List;
  */
 final class UnknownSchemaFormats {
 
+    private static final List<String> WITH_FORMATS = List.of("string", "integer", "number");
+
     private final List<String> found = new ArrayList<>();
 
     private UnknownSchemaFormats() {}
@@ -27,9 +29,11 @@ final class UnknownSchemaFormats {
     }
 
     private void collect(JsonNode schema) {
+        String type = schema.path("type").asString("");
         String format = schema.path("format").asString("");
         if (!format.isEmpty()
-                && !OpenApiValueFormats.isKnown(schema.path("type").asString(""), format)) {
+                && WITH_FORMATS.contains(type)
+                && !OpenApiValueFormats.isKnown(type, format)) {
             found.add(format);
         }
         SubSchemas.of(schema).forEach(this::collect);

@@ -24,13 +24,13 @@ final class UnsupportedSchemaKeywords {
     /** Returns the error for the first unsupported keyword, or null if there is none. */
     static @Nullable String findError(JsonNode schema) {
         for (String keyword : KEYWORDS) {
-            if (isPresent(schema.path(keyword))) {
+            if (isUsed(schema, keyword)) {
                 return "OpenAPIV3Schema '"
                         + keyword.replace("$schema", "schema")
                         + "' is not supported";
             }
         }
-        if (schema.path("items").isArray()) {
+        if (schema.hasNonNull("items") && !schema.get("items").isObject()) {
             return "OpenAPIV3Schema 'items' must be a schema, but is an array";
         }
         for (JsonNode each : SubSchemas.of(schema)) {
@@ -40,6 +40,13 @@ final class UnsupportedSchemaKeywords {
             }
         }
         return null;
+    }
+
+    /** Upstream tells an empty value from an absent one only for some keywords. */
+    static boolean isUsed(JsonNode schema, String keyword) {
+        return List.of("$ref", "dependencies", "additionalItems").contains(keyword)
+                ? schema.hasNonNull(keyword)
+                : isPresent(schema.path(keyword));
     }
 
     static boolean isPresent(JsonNode value) {

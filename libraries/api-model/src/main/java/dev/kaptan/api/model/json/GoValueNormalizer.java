@@ -39,7 +39,7 @@ public final class GoValueNormalizer {
                     "json: cannot unmarshal number %s into Go value of type float64"
                             .formatted(format(value.decimalValue())));
         }
-        var exact = new BigDecimal(Double.toString(number));
+        var exact = new BigDecimal(Double.toString(number)).stripTrailingZeros();
         boolean whole = number == Math.rint(number) && Math.abs(number) < MAX_WITHOUT_EXPONENT;
         if (!whole) {
             return NODES.numberNode(exact);

@@ -1,13 +1,11 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.model.builtin.OpenApiDefinitions;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.SelectableField;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
-import dev.kaptan.api.model.schema.SchemaReader;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -118,7 +116,7 @@ final class CrdKindFactory {
                 subresources(crd, version),
                 CrdPrinterColumns.of(version),
                 selectableFields(crd, version),
-                new SchemaReader(OpenApiDefinitions::schema).read(definitions.object()),
+                ApplySchema.of(definitions),
                 definitions.name(),
                 strategy);
     }

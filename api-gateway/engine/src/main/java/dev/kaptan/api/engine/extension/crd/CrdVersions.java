@@ -43,11 +43,7 @@ record CrdVersions(
      */
     boolean revise(ObjectNode stored) {
         CustomResourceSchema schema = rulesOf(stored);
-        if (schema == null) {
-            return false;
-        }
-        boolean pruned = !schema.prune(stored).isEmpty();
-        return schema.applyDefaults(stored) || pruned;
+        return schema != null && schema.coerce(stored);
     }
 
     ObjectNode convert(ObjectNode object, String apiVersion) {

@@ -2,8 +2,8 @@ package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.custom.value.JsonValueEquality;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StorageConversion;
@@ -101,7 +101,7 @@ final class CustomResourceStrategy implements KindStrategy {
         if (hasStatus) {
             KindStrategySupport.restoreField(object, old, "status");
         }
-        boolean same = SemanticEquality.isEqual(withoutMetadata(object), withoutMetadata(old));
+        boolean same = JsonValueEquality.isEqual(withoutMetadata(object), withoutMetadata(old));
         long generation = Json.at(old, "metadata", "generation").asLong(0);
         MetadataFields.of(object)
                 .set("generation", Json.number(same ? generation : generation + 1));

@@ -42,7 +42,11 @@ record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
                 metadata.set(field, value);
             }
         }
-        scale.putObject("spec").set("replicas", count(object, paths.specReplicas()));
+        JsonNode desired = count(object, paths.specReplicas());
+        ObjectNode spec = scale.putObject("spec");
+        if (desired.asLong(0) != 0) {
+            spec.set("replicas", desired);
+        }
         ObjectNode status = scale.putObject("status");
         status.set("replicas", count(object, paths.statusReplicas()));
         String selector = format(FieldPaths.at(object, paths.selector()));
@@ -98,7 +102,9 @@ record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
     public void mutate(AdmissionChain admission, AdmissionRequest write) {
         AdmissionRequest scaling = shown(write);
         admission.mutate(scaling);
-        requireValid(scaling.requireObject());
+        if (!custom) {
+            requireValid(scaling.requireObject());
+        }
         copyReplicas(scaling.requireObject(), write.requireObject());
     }
 
@@ -109,19 +115,7 @@ record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
 
     private AdmissionRequest shown(AdmissionRequest write) {
         return write.withObjects(
-                shown(write.requireObject()), shown(Objects.requireNonNull(write.old())));
-    }
-
-    /**
-     * Returns the Scale that admission sees. As in upstream, a replica count of zero is omitted,
-     * because policies test for it with {@code has()}.
-     */
-    private ObjectNode shown(ObjectNode object) {
-        ObjectNode scale = of(object);
-        if (replicas(scale) == 0) {
-            scale.putObject("spec");
-        }
-        return scale;
+                of(write.requireObject()), of(Objects.requireNonNull(write.old())));
     }
 
     private static void requireValid(ObjectNode scale) {

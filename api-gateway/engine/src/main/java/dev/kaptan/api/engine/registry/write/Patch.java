@@ -130,6 +130,9 @@ public final class Patch {
         if (!(result instanceof ObjectNode object)) {
             throw invalid("the patch result is not an object");
         }
+        if (kind.strategy().customSchema() != null) {
+            requireKind(kind, object);
+        }
         try {
             return ObjectDecoder.check(
                     kind,
@@ -138,6 +141,23 @@ public final class Patch {
         } catch (ApiException e) {
             throw invalid(
                     e.status().message().replaceFirst("^.*? cannot be handled as a \\w+: ", ""));
+        }
+    }
+
+    /** A custom resource has no Go type from which its kind could be restored. */
+    private void requireKind(Kind kind, ObjectNode object) {
+        String found = Json.text(object, "kind");
+        if (found.isEmpty()) {
+            throw invalid("Object 'Kind' is missing");
+        }
+        if (!found.equals(kind.kind())) {
+            var errors = new FieldErrors();
+            errors.invalid("kind", found, "must be " + kind.kind());
+            throw ApiException.invalid(
+                    kind.group(),
+                    kind.kind(),
+                    Json.text(object, "metadata", "name"),
+                    errors.causes());
         }
     }
 

@@ -8,8 +8,10 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.apply.ApplyConflictException;
 import dev.kaptan.api.model.apply.FieldManager;
+import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.decode.FieldValidation;
 import dev.kaptan.api.model.decode.ObjectDecoder;
+import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
@@ -24,7 +26,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -86,11 +87,9 @@ public final class ServerSideApplyHandler {
                 validation == FieldValidation.IGNORE ? List.of() : document.duplicateKeys();
         List<String> forbidden = validation == FieldValidation.STRICT ? duplicates : List.of();
         var updateFunction = new ApplyChange(target, writeScope, config, force, forbidden);
-        WriteResult result =
-                pipeline.write(target, writeScope, applyConversion.view(), updateFunction);
-        var warnings = new ArrayList<>(result.warnings());
-        warnings.addAll(duplicates);
-        return new WriteResult(result.stored(), result.created(), warnings);
+        return WriteResult.afterWarnings(
+                duplicates,
+                () -> pipeline.write(target, writeScope, applyConversion.view(), updateFunction));
     }
 
     private static void requireManager(ApiRequest request) {
@@ -189,9 +188,20 @@ public final class ServerSideApplyHandler {
                                 + " errors:\n  "
                                 + String.join("\n  ", forbidden));
             }
-            return kind.strategy().customSchema() == null
-                    ? ObjectDecoder.check(kind, merged, FieldValidation.IGNORE).object()
-                    : merged;
+            CustomResourceSchema custom = kind.strategy().customSchema();
+            if (custom == null) {
+                return ObjectDecoder.check(kind, merged, FieldValidation.IGNORE).object();
+            }
+            // Keeps nulls, which must fail validation. The result shares nodes with the live
+            // object.
+            ObjectNode decoded = merged.deepCopy();
+            try {
+                GoValueNormalizer.normalizeNumbers(decoded);
+            } catch (MalformedBodyException e) {
+                throw ApiException.badRequest("error decoding YAML: " + e.getMessage());
+            }
+            custom.pruneUnknown(decoded);
+            return decoded;
         }
 
         private ObjectNode emptyObject() {

@@ -48,7 +48,7 @@ public final class CorrelatedValue {
 
     /** Returns the pair for a list element, or null if it has no counterpart. */
     public @Nullable CorrelatedValue element(int index) {
-        if (!isMapList()) {
+        if (!isMapList() || !schema.listMapKeys().stream().allMatch(value.get(index)::has)) {
             return null;
         }
         if (oldElements == null) {

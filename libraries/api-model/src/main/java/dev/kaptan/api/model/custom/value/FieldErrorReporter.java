@@ -19,7 +19,7 @@ record FieldErrorReporter(FieldErrors fieldErrors, String prefix, FieldPath path
         if (prefix.isEmpty() || own.isEmpty()) {
             return prefix.isEmpty() && own.isEmpty() ? FieldErrors.NO_FIELD : prefix + own;
         }
-        return own.startsWith("[") ? prefix + own : prefix + "." + own;
+        return prefix + "." + own;
     }
 
     private String message(String text) {

@@ -5,7 +5,7 @@ import tools.jackson.databind.JsonNode;
 import java.util.Comparator;
 
 /** Compares JSON trees with numbers compared by value, so that 1 equals 1.0. */
-final class JsonValueEquality {
+public final class JsonValueEquality {
 
     private static final Comparator<JsonNode> BY_VALUE =
             (one, other) -> {
@@ -17,7 +17,7 @@ final class JsonValueEquality {
 
     private JsonValueEquality() {}
 
-    static boolean isEqual(JsonNode one, JsonNode other) {
+    public static boolean isEqual(JsonNode one, JsonNode other) {
         return one.equals(BY_VALUE, other);
     }
 }

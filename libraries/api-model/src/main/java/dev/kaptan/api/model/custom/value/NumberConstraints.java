@@ -134,6 +134,7 @@ record NumberConstraints(
 
     private static boolean nearlyWhole(double quotient) {
         double distance = Math.abs(quotient - Math.rint(quotient));
-        return distance <= TOLERANCE * Math.max(1, Math.abs(quotient));
+        return GoNumberClassifier.isWhole(Math.rint(quotient))
+                && distance <= TOLERANCE * Math.max(1, Math.abs(quotient));
     }
 }

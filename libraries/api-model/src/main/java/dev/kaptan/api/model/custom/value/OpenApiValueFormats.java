@@ -31,7 +31,7 @@ public final class OpenApiValueFormats {
             Map.ofEntries(
                     Map.entry("bsonobjectid", pattern("^[0-9a-fA-F]{24}$")),
                     Map.entry("byte", OpenApiValueFormats::isBase64),
-                    Map.entry("cidr", text -> IpPrefix.parseOrNull(text) != null),
+                    Map.entry("cidr", text -> IpPrefix.parseLenient(text) != null),
                     Map.entry("creditcard", CheckDigitFormats::isCreditCard),
                     Map.entry("date", OpenApiValueFormats::isDate),
                     Map.entry("datetime", OpenApiValueFormats::isDateTime),
@@ -39,7 +39,11 @@ public final class OpenApiValueFormats {
                     Map.entry("email", UriEmailHostnameFormats::isEmail),
                     Map.entry("hexcolor", pattern("^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$")),
                     Map.entry("hostname", UriEmailHostnameFormats::isHostname),
-                    Map.entry("ipv4", text -> IpAddress.isValid(text) && text.contains(".")),
+                    Map.entry(
+                            "ipv4",
+                            text ->
+                                    text.contains(".")
+                                            && IpPrefix.parseLenient(text + "/0") != null),
                     Map.entry("ipv6", IpAddress::isIpv6),
                     Map.entry(
                             "isbn",

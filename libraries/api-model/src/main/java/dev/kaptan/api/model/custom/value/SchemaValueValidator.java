@@ -169,11 +169,9 @@ public final class SchemaValueValidator {
                     .invalid(
                             Integer.toString(size),
                             "should have at least " + rules.minProperties() + " properties");
-            return 0;
         }
         if (rules.maxProperties() != null && size > rules.maxProperties()) {
             location(path).tooMany(size, rules.maxProperties());
-            return 0;
         }
         int checks = 0;
         for (Map.Entry<String, JsonNode> entry : object.properties()) {

@@ -35,7 +35,7 @@ public final class StructuralPruning {
      */
     public static List<String> pruneUnknown(StructuralSchema schema, JsonNode tree) {
         var pruning = new StructuralPruning();
-        pruning.pruneValue(schema, tree, FieldPath.ROOT);
+        pruning.pruneValue(schema, tree, FieldPath.ROOT, false);
         pruning.found.sort(null);
         return List.copyOf(pruning.found);
     }
@@ -43,49 +43,62 @@ public final class StructuralPruning {
     /**
      * Removes nulls from {@code tree} in place, for fields that are not nullable and have no
      * default.
+     *
+     * @return whether there were any
      */
-    private static void dropNulls(@Nullable StructuralSchema schema, JsonNode tree) {
-        if (schema == null) {
-            return;
+    public static boolean dropNulls(@Nullable StructuralSchema schema, JsonNode tree) {
+        if (schema == null || !tree.isContainer()) {
+            return false;
         }
-        if (tree instanceof ObjectNode object) {
-            Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
-            while (entries.hasNext()) {
-                Map.Entry<String, JsonNode> entry = entries.next();
-                StructuralSchema field = schema.field(entry.getKey());
-                if (entry.getValue().isNull()) {
-                    if (field != null && !field.nullable() && field.defaultValue() == null) {
-                        entries.remove();
-                    }
-                } else {
-                    dropNulls(field, entry.getValue());
-                }
-            }
-        } else if (tree.isArray()) {
-            tree.forEach(element -> dropNulls(schema.items(), element));
+        boolean dropped =
+                tree.isObject()
+                        && tree.properties()
+                                .removeIf(entry ->
+                                        entry.getValue().isNull()
+                                                && dropsNull(schema.field(entry.getKey())));
+        for (Map.Entry<String, JsonNode> entry : tree.properties()) {
+            dropped |= dropNulls(schema.field(entry.getKey()), entry.getValue());
         }
+        for (int i = 0; tree.isArray() && i < tree.size(); i++) {
+            dropped |= dropNulls(schema.items(), tree.get(i));
+        }
+        return dropped;
     }
 
-    /** Removes the unknown fields from a value. With a null schema, all fields are unknown. */
-    private void pruneValue(@Nullable StructuralSchema schema, JsonNode value, FieldPath path) {
+    private static boolean dropsNull(@Nullable StructuralSchema field) {
+        return field != null && !field.nullable() && field.defaultValue() == null;
+    }
+
+    /**
+     * Removes the unknown fields from a value. With a null schema, all fields are unknown.
+     *
+     * @param inPreservingList whether an enclosing list passes {@code
+     *     x-kubernetes-preserve-unknown-fields} on to it
+     */
+    private void pruneValue(
+            @Nullable StructuralSchema schema,
+            JsonNode value,
+            FieldPath path,
+            boolean inPreservingList) {
+        boolean preserves = inPreservingList || (schema != null && schema.preservesUnknownFields());
         if (value instanceof ObjectNode object) {
-            pruneObject(schema, object, path);
+            pruneObject(schema, object, path, preserves);
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                pruneElement(schema, value.get(i), path.element(i));
+                pruneValue(
+                        schema == null ? null : schema.items(),
+                        value.get(i),
+                        path.element(i),
+                        preserves);
             }
         }
     }
 
-    /** Prunes a list element, unless the list preserves unknown fields and has no item schema. */
-    private void pruneElement(@Nullable StructuralSchema schema, JsonNode element, FieldPath path) {
-        StructuralSchema items = schema == null ? null : schema.items();
-        if (items != null || schema == null || !schema.preservesUnknownFields()) {
-            pruneValue(items, element, path);
-        }
-    }
-
-    private void pruneObject(@Nullable StructuralSchema schema, ObjectNode object, FieldPath path) {
+    private void pruneObject(
+            @Nullable StructuralSchema schema,
+            ObjectNode object,
+            FieldPath path,
+            boolean preserves) {
         Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, JsonNode> entry = entries.next();
@@ -98,8 +111,8 @@ public final class StructuralPruning {
                     EmbeddedResourceValidation.prune(entry.getValue(), child.toString(), found);
                 }
             } else if (schema != null && (schema.field(name) != null || schema.open())) {
-                pruneValue(schema.field(name), entry.getValue(), child);
-            } else if (schema == null || !schema.preservesUnknownFields()) {
+                pruneValue(schema.field(name), entry.getValue(), child, false);
+            } else if (!preserves) {
                 found.add(child.toString());
                 entries.remove();
             }

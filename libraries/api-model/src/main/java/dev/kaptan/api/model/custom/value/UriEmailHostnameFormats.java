@@ -28,7 +28,7 @@ final class UriEmailHostnameFormats {
     private static final String INNER = "[a-zA-Z0-9\\p{S}\\p{L}-]{0,61}";
     private static final Pattern HOST =
             Pattern.compile(
-                    "^(%1$s-?%1$s{0,62}|(%1$s(%2$s%1$s)?\\.)+%1$s(-?%1$s){1,62})$"
+                    "^(%1$s-?%1$s{0,62}|(%1$s(%2$s%1$s)?\\.)+[a-zA-Z\\p{L}]{2,63})$"
                             .formatted(SIGN, INNER));
 
     private static final int MAX_HOST_LENGTH = 255;
@@ -39,17 +39,23 @@ final class UriEmailHostnameFormats {
     /** Accepts a URI with a scheme or an absolute path, as in an HTTP request line. */
     static boolean isUri(String text) {
         boolean control = text.chars().anyMatch(c -> c < ' ' || c == 0x7f);
-        if (text.isEmpty() || control || BAD_ESCAPE.matcher(text).find()) {
+        if (text.isEmpty() || control) {
             return false;
         }
         if (text.startsWith("/") || text.equals("*")) {
-            return !text.startsWith("//") || hasAuthority(text);
+            return isHierarchical(text);
         }
         if (!SCHEME.matcher(text).find()) {
             return false;
         }
         String rest = text.substring(text.indexOf(':') + 1);
-        return !rest.startsWith("//") || hasAuthority(rest);
+        return !rest.startsWith("/") || isHierarchical(rest);
+    }
+
+    /** Escapes are checked only before the query. */
+    private static boolean isHierarchical(String text) {
+        return !BAD_ESCAPE.matcher(text.split("\\?", 2)[0]).find()
+                && (!text.startsWith("//") || hasAuthority(text));
     }
 
     private static boolean hasAuthority(String text) {
