@@ -208,6 +208,18 @@ class GatewayHttpTest {
     }
 
     @Test
+    void sendsTheWarningsOfAFailure() throws Exception {
+        engine.on(
+                PODS,
+                request -> {
+                    throw ApiException.badRequest("wrong").afterWarnings(List.of("odd"));
+                });
+        var response = gateway.get(admin, PODS);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.headers().allValues("Warning")).containsExactly("299 - \"odd\"");
+    }
+
+    @Test
     void doesNotResendADocumentThatTheClientHasCached() throws Exception {
         engine.on(
                 "/version",

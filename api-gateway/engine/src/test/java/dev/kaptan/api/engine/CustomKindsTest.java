@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,26 @@ class CustomKindsTest {
         assertThat(rejected.code()).isEqualTo(415);
         assertThat(rejected).hasMessageContaining("application/merge-patch+json");
         assertThat(rejected.getMessage()).doesNotContain("strategic");
+    }
+
+    @Test
+    void forbidsCreatesWhileTheCrdTerminates() {
+        cluster.post(TABS, TAB);
+        cluster.merge(TABS + "/a", "{\"metadata\":{\"finalizers\":[\"example.com/held\"]}}");
+        cluster.send(
+                call(
+                        "DELETE",
+                        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/crontabs.example.com",
+                        ""));
+        Polling.await("the deletion of its objects")
+                .until(() -> cluster.get(TABS + "/a").path("metadata").has("deletionTimestamp"));
+
+        var rejected = cluster.failure(call("POST", TABS, TAB.replace("\"a\"", "\"b\"")));
+
+        assertThat(rejected.code()).isEqualTo(403);
+        assertThat(rejected)
+                .hasMessageEndingWith(
+                        "create not allowed while custom resource definition is terminating");
     }
 
     private static int generation(ObjectNode object) {
