@@ -25,7 +25,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Measures GET latency while clients download the OpenAPI documents of many CRDs. */
+/**
+ * Measures GET latency and the server's CPU time while clients download the OpenAPI documents of
+ * many CRDs.
+ */
 @Command(
         name = "openapi",
         description = "Latency of gets during OpenAPI downloads; the CRDs stay in the cluster")
@@ -54,11 +57,11 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
 
     private static final List<OpenApiDownload> DOWNLOADS =
             List.of(
+                    new OpenApiDownload("v3 index", "/openapi/v3", JSON, "gzip"),
                     new OpenApiDownload("v2 protobuf", "/openapi/v2", PROTOBUF, "identity"),
                     new OpenApiDownload("v2 protobuf, gzip", "/openapi/v2", PROTOBUF, "gzip"),
                     new OpenApiDownload("v2 JSON", "/openapi/v2", JSON, "identity"),
-                    new OpenApiDownload("v2 JSON, gzip", "/openapi/v2", JSON, "gzip"),
-                    new OpenApiDownload("v3 index", "/openapi/v3", JSON, "gzip"));
+                    new OpenApiDownload("v2 JSON, gzip", "/openapi/v2", JSON, "gzip"));
 
     @Mixin private final KubeconfigOption kubeconfig = new KubeconfigOption();
 
@@ -73,7 +76,14 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
         Path crds = Path.of(crdFile);
         var report =
                 BenchmarkReport.of(
-                        "beside", "seconds", "MB each", "gets", "p50, ms", "p99, ms", "max, ms");
+                        "beside",
+                        "seconds",
+                        "server CPU, s",
+                        "MB each",
+                        "gets",
+                        "p50, ms",
+                        "p99, ms",
+                        "max, ms");
         try (RawApiClient api = kubeconfig.connect();
                 RawApiClient downloader = kubeconfig.connect()) {
             api.ignoringNotFoundOrConflict(() -> api.post(CRDS, SPARE_CRD));
@@ -83,7 +93,11 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
                         Thread.sleep(BASELINE);
                         return 0L;
                     };
-            measure(BenchmarkReport.of("", "", "", "", "", "", ""), "warm-up", api, List.of(pause));
+            measure(
+                    BenchmarkReport.of("", "", "", "", "", "", "", ""),
+                    "warm-up",
+                    api,
+                    List.of(pause));
             measure(report, "nothing", api, List.of(pause));
             for (String round : List.of("first", "again", "after a change")) {
                 if (round.startsWith("after")) {
@@ -167,6 +181,7 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
             BenchmarkReport report, String name, RawApiClient api, List<Callable<Long>> work)
             throws Exception {
         try (var threads = Executors.newCachedThreadPool()) {
+            double cpuBefore = serverCpuSeconds(api);
             long start = System.nanoTime();
             List<Future<Long>> running = work.stream().map(threads::submit).toList();
             var gets = new ArrayList<Future<Double>>();
@@ -175,6 +190,7 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
                 Thread.sleep(PERIOD);
             } while (!running.stream().allMatch(Future::isDone));
             double seconds = (System.nanoTime() - start) / 1e9;
+            double cpu = serverCpuSeconds(api) - cpuBefore;
             long bytes = 0;
             for (var each : running) {
                 bytes = each.get();
@@ -189,12 +205,22 @@ public final class OpenApiInterferenceBenchmark implements Benchmark {
             report.row(
                     name,
                     rounded(seconds),
+                    String.format(Locale.ROOT, "%.2f", cpu),
                     rounded(bytes / 1e6),
                     millis.length,
                     rounded(latency.median()),
                     rounded(latency.quantile(0.99)),
                     rounded(latency.quantile(1)));
         }
+    }
+
+    /** Returns the CPU time of the API server's process so far, which includes that of the gets. */
+    private static double serverCpuSeconds(RawApiClient api) {
+        return api.get("/metrics")
+                .lines()
+                .filter(line -> line.startsWith("process_cpu_seconds_total"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     private static double millisOfGet(RawApiClient api) {
