@@ -1,18 +1,19 @@
 package dev.kaptan.differential;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.http.HttpListener;
 
 /**
- * Kaptan's API server in this JVM, on a loopback port, with the same settings as {@link
+ * Kaptan's API server in this JVM, on a loopback port, with the same release and settings as {@link
  * UpstreamControlPlane}.
  */
 public final class KaptanControlPlane implements AutoCloseable {
     private final HttpListener listener = HttpListener.onLoopback();
     private final TestCluster cluster =
-            new TestCluster(clock -> InMemoryServerSettings.of(clock, listener.port(), true));
+            new TestCluster(clock -> InMemoryServerSettings.of(clock, listener.port(), true).with(KubernetesRelease.V1_34));
     private final ApiClient client = new ApiClient("http://127.0.0.1:" + listener.port(), "");
 
     /** Starts the API server without controllers. */

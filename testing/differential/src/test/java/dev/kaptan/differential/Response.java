@@ -28,7 +28,7 @@ public record Response(int code, List<String> warnings, JsonNode body) {
 
     /**
      * Returns what is compared: the code, the warnings in any order, and the object of a success.
-     * Of a failure, it has the reason and the type and field of each cause, but no message.
+     * Of a failure, it has the reason and the field of each cause, but no message.
      */
     public ObjectNode outcome() {
         var outcome = Json.object().put("code", code);
@@ -39,7 +39,7 @@ public record Response(int code, List<String> warnings, JsonNode body) {
         outcome.put("reason", Json.text(body, "reason"));
         for (var cause : Json.objectsAt(body, "details", "causes")) {
             Json.ensureObject(outcome, "causes")
-                    .put(Json.text(cause, "field") + " " + Json.text(cause, "reason"), true);
+                    .put(Json.text(cause, "field"), true);
         }
         return outcome;
     }

@@ -23,7 +23,7 @@ public final class KindIndexCompiler {
     /**
      * Compiles the index, unless it exists and its inputs are unchanged.
      *
-     * @param args the declarations directory, the directory with {@code zero-values.yaml}, the
+     * @param args the declarations directory, the directory with {@code messages.yaml}, the
      *     output directory, and the {@link BuildInputFingerprint} file
      */
     public static void main(String... args) throws IOException {
@@ -45,15 +45,13 @@ public final class KindIndexCompiler {
     static void compile(Path declarations, Path protobuf, Path output) {
         var input = KindDeclarations.read(declarations);
         var definitions = new OpenApiDefinitionCompiler(input).compile();
-        var zeroValues =
-                new SignificantZeroValueFields(
-                        KindDeclarations.parse(protobuf.resolve("zero-values.yaml")));
-        definitions.forEach(zeroValues::addOmitted);
+        var goFields = new GoFields(declarations.resolve("go-fields.txt"), definitions);
+definitions.forEach(goFields::describe);
         write(output.resolve("kinds.json"), input.index());
         definitions.forEach((name, definition) ->
                 write(output.resolve("definitions").resolve(name + ".json"), definition));
         Path messages = output.resolve("messages");
-        new ProtobufMessageCompiler(definitions, zeroValues)
+        new ProtobufMessageCompiler(definitions, goFields)
                 .compile()
                 .forEach((name, message) -> write(messages.resolve(name + ".json"), message));
         KindDeclarations.parse(protobuf.resolve("messages.yaml"))

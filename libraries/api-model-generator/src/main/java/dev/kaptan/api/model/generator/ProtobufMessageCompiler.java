@@ -25,14 +25,14 @@ final class ProtobufMessageCompiler {
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1";
 
     private final Map<String, ObjectNode> definitions;
-    private final SignificantZeroValueFields zeroValues;
+    private final GoFields goFields;
     private final Map<String, ObjectNode> messages = new TreeMap<>();
     private final ArrayDeque<Descriptor> tasks = new ArrayDeque<>();
 
     ProtobufMessageCompiler(
-            Map<String, ObjectNode> definitions, SignificantZeroValueFields zeroValues) {
+            Map<String, ObjectNode> definitions, GoFields goFields) {
         this.definitions = definitions;
-        this.zeroValues = zeroValues;
+        this.goFields = goFields;
     }
 
     /** Returns the messages of all definitions and of the types nested in them. */
@@ -74,7 +74,7 @@ final class ProtobufMessageCompiler {
         }
         if (field.isRepeated()) {
             json.put("shape", "list");
-        } else if (zeroValues.isSignificant(owner.getFullName(), name, required(owner))) {
+        } else if (goFields.keepsZero(definitionName(owner), name)) {
             json.put("zero", true);
         }
         return describe(json, field);
@@ -116,12 +116,6 @@ final class ProtobufMessageCompiler {
         return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
     }
 
-    private JsonNode required(Descriptor owner) {
-        var definition = definitions.get(definitionName(owner));
-        return definition == null
-                ? JsonNodeFactory.instance.arrayNode()
-                : definition.path("required");
-    }
 
     /** Returns {@code io.k8s.api.core.v1.PodSpec} for {@code k8s.io.api.core.v1.PodSpec}. */
     private static String definitionName(Descriptor message) {

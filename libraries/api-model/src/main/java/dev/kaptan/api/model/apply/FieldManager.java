@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.apply;
 
+import dev.kaptan.api.model.schema.Schema;
+import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
 
@@ -124,10 +126,13 @@ public final class FieldManager {
         return copy;
     }
 
-    private static ObjectNode empty(ObjectNode like) {
+    /** Returns an object with only the fields that a built-in type always has. */
+    private ObjectNode empty(ObjectNode like) {
         ObjectNode empty = Json.object();
         empty.set("apiVersion", like.path("apiVersion"));
         empty.set("kind", like.path("kind"));
+Schema schema = versioned(empty, writer.apiVersion()).schema();
+        if (schema != null && !schema.definition().isEmpty()) { EmptyFields.normalize(empty, schema); }
         return empty;
     }
 

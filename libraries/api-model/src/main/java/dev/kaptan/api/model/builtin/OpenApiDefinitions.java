@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin;
 
+import java.util.List;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.release.ReleaseApi;
@@ -41,7 +42,7 @@ public final class OpenApiDefinitions {
     /** Returns an OpenAPI v2 definition, including its descriptions. The result is not cached. */
     public static ObjectNode openApi(KubernetesRelease release, String name) {
         ObjectNode definition = definition(release, name);
-        definition.remove(Schema.OMITTED_WHEN_EMPTY);
+        definition.remove(List.of(Schema.OMITTED_WHEN_EMPTY, Schema.ZERO_VALUES));
         return definition;
     }
 

@@ -8,8 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Compares JSON trees like upstream's {@code equality.Semantic}. Numbers are compared by value. An
- * empty list or map equals an absent one, because clients drop them in a read-modify-write.
+ * Compares JSON trees like upstream's {@code equality.Semantic}. Numbers are compared by value. An empty list equals an absent one. An empty object does not, because it may be a pointer in Go.
  */
 public final class SemanticEquality {
 
@@ -31,7 +30,7 @@ public final class SemanticEquality {
     }
 
     private static boolean isEmpty(JsonNode node) {
-        return node.isMissingNode() || node.isNull() || node.isContainer() && node.isEmpty();
+        return node.isMissingNode() || node.isNull() || node.isArray() && node.isEmpty();
     }
 
     private static boolean objectsEqual(JsonNode one, JsonNode other) {

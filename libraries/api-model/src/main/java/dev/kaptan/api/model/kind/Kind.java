@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.kind;
 
+import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.schema.Schema;
 
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,11 @@ public record Kind(
      */
     public boolean isTyped() {
         return !schema.definition().isEmpty();
+    }
+
+    /** Adds and drops empty fields as {@link EmptyFields} does. Custom resources stay as they are. */
+    public void normalizeEmptyFields(ObjectNode object) {
+        if (isTyped()) { EmptyFields.normalize(object, schema); }
     }
 
     public boolean supportsVerb(String verb) {

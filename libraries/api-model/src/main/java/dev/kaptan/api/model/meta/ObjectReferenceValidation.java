@@ -14,7 +14,7 @@ public final class ObjectReferenceValidation {
 
     /** Validates a reference that includes the API group of its kind. */
     public static void validateTyped(JsonNode reference, String path, FieldErrors errors) {
-        if (reference.has("apiGroup")) {
+        if (reference.hasNonNull("apiGroup")) {
             String group = reference.path("apiGroup").asString("");
             errors.invalid(path + ".apiGroup", group, NameValidation.dnsSubdomain(group));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.schema;
 
+import java.time.Instant;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.quantity.Quantity;
 
@@ -20,7 +21,7 @@ import java.util.Map;
 /**
  * Rewrites field values to upstream's canonical form: the quantity {@code 0.5} becomes {@code
  * 500m}, and timestamps are converted to UTC. A null in a map or list becomes the zero value, such
- * as {@code ""} for a label. Empty fields that upstream omits are dropped.
+ * as {@code ""} for a label. Empty fields are added and dropped as by {@link EmptyFields}.
  */
 public final class FieldValueCanonicalizer {
 
@@ -29,8 +30,8 @@ public final class FieldValueCanonicalizer {
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
 
-    /** The condition fields that upstream writes even if empty. Clients rely on their presence. */
-    private static final List<String> CONDITION_FIELDS = List.of("type", "status");
+
+    private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
     private FieldValueCanonicalizer() {}
 
@@ -39,32 +40,25 @@ public final class FieldValueCanonicalizer {
      * have no null fields.
      */
     public static void apply(ObjectNode tree, Schema schema) {
-        Iterator<Map.Entry<String, JsonNode>> entries = tree.properties().iterator();
-        while (entries.hasNext()) {
-            Map.Entry<String, JsonNode> entry = entries.next();
+        rewriteFields(tree, schema);
+        EmptyFields.normalize(tree, schema);
+    }
+
+    private static void rewriteFields(ObjectNode tree, Schema schema) {
+        for (Map.Entry<String, JsonNode> entry : tree.properties()) {
             Schema property = schema.property(entry.getKey());
             Schema child = property != null ? property : schema.additionalProperties();
-            if (property != null
-                    && isEmpty(entry.getValue())
-                    && schema.omitsEmpty(entry.getKey())) {
-                entries.remove();
-            } else if (property == null && isQuantity(child)) {
+            if (property == null && isResourceList(schema)) {
                 entry.setValue(resourceAmount(entry.getValue()));
             } else if (child != null) {
                 entry.setValue(value(entry.getValue(), child));
             }
         }
-        if (schema.definition().endsWith("Condition")) {
-            for (String field : CONDITION_FIELDS) {
-                if (schema.required().contains(field) && !tree.has(field)) {
-                    tree.put(field, "");
-                }
-            }
-        }
     }
 
-    private static boolean isQuantity(@Nullable Schema schema) {
-        return schema != null && GoTypeNames.simpleName(schema.definition()).equals("Quantity");
+    private static boolean isResourceList(Schema schema) {
+        Schema values = schema.additionalProperties();
+        return values != null && GoTypeNames.simpleName(values.definition()).equals("Quantity");
     }
 
     /** Returns the canonical form of a ResourceList value, rounded up to milli-units. */
@@ -73,26 +67,13 @@ public final class FieldValueCanonicalizer {
         return text(value, Quantity.parse(text).roundedToMilli().toString());
     }
 
-    private static boolean isEmpty(JsonNode value) {
-        return switch (value.getNodeType()) {
-            case STRING -> value.stringValue().isEmpty();
-            case BOOLEAN -> !value.booleanValue();
-            case NUMBER -> value.decimalValue().signum() == 0;
-            case ARRAY, OBJECT -> value.isEmpty();
-            default -> false;
-        };
-    }
 
     private static JsonNode value(JsonNode value, Schema schema) {
         if (value.isNull()) {
-            JsonNode empty = GoZeroValue.of(schema);
-            if (empty instanceof ObjectNode object) {
-                apply(object, schema);
-            }
-            return empty;
+            return GoZeroValue.of(schema);
         }
         if (value instanceof ObjectNode object) {
-            apply(object, schema);
+rewriteFields(object, schema);
         } else if (value instanceof ArrayNode array) {
             elements(array, schema.items());
         } else if (schema.type() == Schema.ValueType.STRING && !schema.definition().isEmpty()) {
@@ -113,6 +94,9 @@ public final class FieldValueCanonicalizer {
 
     private static JsonNode scalar(JsonNode value, String type) {
         String text = type.equals("Quantity") ? quantityText(value) : value.asString("");
+        if (type.endsWith("Time") && OffsetDateTime.parse(text).toInstant().equals(ZERO_TIME)) {
+            return JsonNodeFactory.instance.nullNode();
+        }
         String canonical =
                 switch (type) {
                     case "Quantity" -> Quantity.parse(text).toString();

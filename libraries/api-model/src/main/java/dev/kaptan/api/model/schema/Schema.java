@@ -39,6 +39,9 @@ public final class Schema {
      */
     public static final String OMITTED_WHEN_EMPTY = "x-kaptan-omitempty";
 
+    /** The internal OpenAPI extension with the zero values of the fields that Go always writes. */
+    public static final String ZERO_VALUES = "x-kaptan-zero";
+
     private final SchemaAttributes attributes;
     private final @Nullable LazySchemaReference reference;
 
@@ -120,6 +123,9 @@ public final class Schema {
     boolean omitsEmpty(String field) {
         return target().omittedWhenEmpty().contains(field);
     }
+
+    /** Returns the fields that upstream's Go type always writes, each with its value when it is unset. */
+    Map<String, JsonNode> zeroValues() { return target().zeroValues(); }
 
     public boolean intOrString() {
         return target().intOrString();

@@ -31,7 +31,7 @@ record SchemaAttributes(
         Set<String> patchStrategies,
         String patchMergeKey,
         boolean atomicMap,
-        Set<String> omittedWhenEmpty) {
+        Set<String> omittedWhenEmpty, Map<String, JsonNode> zeroValues) {
 
     SchemaAttributes {
         properties =

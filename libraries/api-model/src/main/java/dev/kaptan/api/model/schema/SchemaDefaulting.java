@@ -13,7 +13,7 @@ public final class SchemaDefaulting {
     private SchemaDefaulting() {}
 
     /**
-     * Sets missing and null fields in {@code tree} to their defaults, including fields nested in
+     * Sets missing, null and unset fields in {@code tree} to their defaults, including fields nested in
      * those defaults.
      */
     public static void apply(ObjectNode tree, Schema schema) {
@@ -34,8 +34,9 @@ public final class SchemaDefaulting {
     private static void applyToObject(ObjectNode object, Schema schema) {
         for (Map.Entry<String, Schema> property : schema.properties().entrySet()) {
             JsonNode value = object.get(property.getKey());
-            if (value == null || value.isNull()) {
-                value = setDefault(object, property.getKey(), property.getValue());
+            if (value == null || value.isNull() || value.equals(schema.zeroValues().get(property.getKey()))) {
+                setDefault(object, property.getKey(), property.getValue());
+                value = object.get(property.getKey());
             }
             if (value != null && value.isContainer()) {
                 applyToValue(value, property.getValue());
@@ -47,12 +48,8 @@ public final class SchemaDefaulting {
         }
     }
 
-    private static @Nullable JsonNode setDefault(ObjectNode object, String name, Schema schema) {
+    private static void setDefault(ObjectNode object, String name, Schema schema) {
         JsonNode value = schema.defaultValue();
-        if (value != null) {
-            value = value.deepCopy();
-            object.set(name, value);
-        }
-        return value;
+        if (value != null) { object.set(name, value.deepCopy()); }
     }
 }

@@ -73,7 +73,15 @@ public final class SchemaReader {
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
                 json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))));
+                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))), zeroValues(json));
+    }
+
+    /** Leaves out the fields that the schema's release does not have. */
+    private static Map<String, JsonNode> zeroValues(JsonNode json) {
+        var values = new LinkedHashMap<String, JsonNode>();
+        json.path(Schema.ZERO_VALUES).forEachEntry(values::put);
+        values.keySet().retainAll(json.path("properties").propertyNames());
+        return values.isEmpty() ? Map.of() : values;
     }
 
     private Map<String, Schema> properties(JsonNode json) {

@@ -209,6 +209,7 @@ public final class ServerSideApplyHandler {
             empty.set("apiVersion", config.path("apiVersion"));
             empty.set("kind", config.path("kind"));
             empty.putObject("metadata");
+            target.resource().kind().normalizeEmptyFields(empty);
             return empty;
         }
 

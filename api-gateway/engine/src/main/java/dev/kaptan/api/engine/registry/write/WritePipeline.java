@@ -181,6 +181,9 @@ public final class WritePipeline {
             UpdateFunction updateFunction,
             @Nullable StoredObject old,
             WriteSideEffects effects) {
+        if (old != null) { // An earlier release may have stored it in another form.
+            target.resource().kind().normalizeEmptyFields(old.object());
+        }
         ObjectNode object = updateFunction.apply(old == null ? null : old.object());
         if (old == null) {
             if (writeScope != WriteScope.MAIN || !target.subresource().isEmpty()) {

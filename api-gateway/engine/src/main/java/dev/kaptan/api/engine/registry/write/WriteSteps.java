@@ -63,6 +63,7 @@ final class WriteSteps {
             pendingWrite.view().mutate(admission, pendingWrite.admission());
             PendingWrite prepared = prepare(pendingWrite);
             allocate(prepared);
+            prepared.kind().normalizeEmptyFields(prepared.object());
             validate(prepared);
             pendingWrite.view().validate(admission, prepared.admission());
             if (prepared.writeScope() == WriteScope.MAIN) {
