@@ -14,8 +14,8 @@ subresources:
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Ready, computed: deploymentReady, description: Pods that are ready of those wanted}
-- {name: Up-to-date, type: integer, computed: updatedReplicas, description: Pods of the newest template}
-- {name: Available, type: integer, computed: availableReplicas, description: Pods ready for minReadySeconds}
+- {name: Up-to-date, computed: updatedReplicas, description: Pods of the newest template}
+- {name: Available, computed: availableReplicas, description: Pods ready for minReadySeconds}
 - {name: Age, computed: age, description: Time since creation}
 - {name: Containers, priority: 1, computed: containerNames, description: Names of the containers}
 - {name: Images, priority: 1, computed: containerImages, description: Images of the containers}

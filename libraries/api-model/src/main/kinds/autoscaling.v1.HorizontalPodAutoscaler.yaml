@@ -15,9 +15,9 @@ columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Reference, computed: autoscalerReference, description: What is scaled}
 - {name: Targets, computed: autoscalerTargets, description: Current and wanted metrics}
-- {name: MinPods, path: .spec.minReplicas, otherwise: <unset>, description: The fewest replicas}
-- {name: MaxPods, type: integer, path: .spec.maxReplicas, otherwise: 0, description: The most replicas}
-- {name: Replicas, type: integer, path: .status.currentReplicas, otherwise: 0, description: Replicas now}
+- {name: MinPods, computed: autoscalerMinimum, description: The fewest replicas}
+- {name: MaxPods, path: .spec.maxReplicas, otherwise: 0, description: The most replicas}
+- {name: Replicas, path: .status.currentReplicas, otherwise: 0, description: Replicas now}
 - {name: Age, computed: age, description: Time since creation}
 types:
   HorizontalPodAutoscalerSpec:

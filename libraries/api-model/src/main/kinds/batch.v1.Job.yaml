@@ -22,7 +22,6 @@ selectableFields:
 - {label: status.successful, paths: [status.succeeded], otherwise: "0"}
 types:
   JobSpec:
-    defaults: {completionMode: NonIndexed, suspend: false, manualSelector: false}
     enums: {completionMode: [Indexed, NonIndexed], podReplacementPolicy: [Failed, TerminatingOrFailed]}
   JobStatus:
     lists:

@@ -42,6 +42,7 @@ selectableFields:
 - {label: status.nominatedNodeName}
 types:
   PodSpec:
+    keptWhenEmpty: [overhead]
     lists:
       containers: {map: [name], merge: name}
       ephemeralContainers: {map: [name], merge: name}
@@ -99,6 +100,9 @@ types:
       options: atomic
       searches: atomic
   EphemeralContainer:
+    enums:
+      imagePullPolicy: [Always, IfNotPresent, Never]
+      terminationMessagePolicy: [FallbackToLogsOnError, File]
     lists:
       args: atomic
       command: atomic
@@ -128,7 +132,7 @@ types:
       sysctls: atomic
     enums: {fsGroupChangePolicy: [Always, OnRootMismatch], supplementalGroupsPolicy: [Merge, Strict]}
   Toleration:
-    enums: {effect: [NoExecute, NoSchedule, PreferNoSchedule], operator: [Equal, Exists, Gt, Lt]}
+    enums: {effect: [NoExecute, NoSchedule, PreferNoSchedule], operator: [Equal, Exists]}
   TopologySpreadConstraint:
     lists:
       matchLabelKeys: atomic

@@ -6,12 +6,13 @@ singular: serviceaccount
 shortNames: [sa]
 scope: Namespaced
 storage: serviceaccounts
+strategy: ServiceAccountStrategy
 showsDeleted: true
 subresources:
   token: {group: authentication.k8s.io, version: v1, kind: TokenRequest, verbs: [create]}
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
-- {name: Secrets, type: integer, computed: serviceAccountSecrets, description: Number of secrets}
+- {name: Secrets, computed: serviceAccountSecrets, description: Number of secrets}
 - {name: Age, computed: age, description: Time since creation}
 types:
   ServiceAccount:

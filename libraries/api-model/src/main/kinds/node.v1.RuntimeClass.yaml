@@ -5,7 +5,7 @@ plural: runtimeclasses
 singular: runtimeclass
 scope: Cluster
 storage: runtimeclasses
-immutable: [handler]
+strategy: RuntimeClassStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Handler, path: .handler, description: What the container runtime calls it}

@@ -8,7 +8,7 @@ storage: clusterroles
 strategy: ClusterRoleStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
-- {name: Created At, path: .metadata.creationTimestamp, description: Time of creation}
+- {name: Created At, type: date, path: .metadata.creationTimestamp, description: Time of creation}
 types:
   ClusterRole:
     lists:

@@ -14,6 +14,8 @@ columns:
 - {name: State, computed: resourceClaimState, description: Whether devices are allocated and in use}
 - {name: Age, computed: age, description: Time since creation}
 types:
+  DeviceToleration:
+    defaults: {operator: Equal}
   ResourceClaimStatus:
     lists:
       devices: {map: [driver, device, pool, shareID]}

@@ -5,7 +5,7 @@ plural: resourceslices
 singular: resourceslice
 scope: Cluster
 storage: resourceslices
-strategy: GenerationStrategy
+strategy: ResourceSliceStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Node, path: .spec.nodeName, otherwise: "", description: The node with the devices}

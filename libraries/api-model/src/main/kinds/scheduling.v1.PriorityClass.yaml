@@ -6,7 +6,7 @@ singular: priorityclass
 shortNames: [pc]
 scope: Cluster
 storage: priorityclasses
-immutable: [value, preemptionPolicy]
+strategy: PriorityClassStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Value, type: integer, path: .value, description: "The priority of pods of the class, higher first"}

@@ -25,6 +25,7 @@ types:
       podInfoOnMount: false
       storageCapacity: false
       requiresRepublish: false
+      seLinuxMount: false
       fsGroupPolicy: ReadWriteOnceWithFSType
       volumeLifecycleModes: [Persistent]
     enums: {fsGroupPolicy: [File, None, ReadWriteOnceWithFSType]}

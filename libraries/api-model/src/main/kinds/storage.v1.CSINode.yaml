@@ -5,6 +5,7 @@ plural: csinodes
 singular: csinode
 scope: Cluster
 storage: csinodes
+strategy: CsiNodeStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Drivers, type: integer, computed: nodeDrivers, description: Number of drivers on the node}

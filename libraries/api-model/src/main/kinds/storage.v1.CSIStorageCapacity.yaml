@@ -8,5 +8,4 @@ storage: csistoragecapacities
 immutable: [nodeTopology, storageClassName]
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
-- {name: StorageClassName, path: .storageClassName, description: The class that the capacity is for}
-- {name: Capacity, path: .capacity, otherwise: <unset>, description: Free capacity}
+- {name: Created At, type: date, path: .metadata.creationTimestamp, description: Time of creation}

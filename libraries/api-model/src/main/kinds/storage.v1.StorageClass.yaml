@@ -12,7 +12,7 @@ columns:
 - {name: Provisioner, path: .provisioner, description: What makes the volumes}
 - {name: ReclaimPolicy, path: .reclaimPolicy, otherwise: Delete, description: What happens to a volume when its claim is gone}
 - {name: VolumeBindingMode, path: .volumeBindingMode, otherwise: Immediate, description: When claims get their volume}
-- {name: AllowVolumeExpansion, type: boolean, path: .allowVolumeExpansion, otherwise: false, description: Whether volumes can grow}
+- {name: AllowVolumeExpansion, path: .allowVolumeExpansion, otherwise: false, description: Whether volumes can grow}
 - {name: Age, computed: age, description: Time since creation}
 types:
   StorageClass:

@@ -10,7 +10,7 @@ subresources:
   status: {}
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
-- {name: Attacher, path: .spec.attacher, description: The driver that attaches the volume}
+- {name: Attacher, format: name, path: .spec.attacher, description: The driver that attaches the volume}
 - {name: PV, path: .spec.source.persistentVolumeName, otherwise: "", description: The volume}
 - {name: Node, path: .spec.nodeName, description: The node}
 - {name: Attached, type: boolean, path: .status.attached, otherwise: false, description: Whether the volume is attached}

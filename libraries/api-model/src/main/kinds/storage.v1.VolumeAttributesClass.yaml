@@ -6,7 +6,7 @@ singular: volumeattributesclass
 shortNames: [vac]
 scope: Cluster
 storage: volumeattributesclasses
-immutable: [driverName, parameters]
+strategy: VolumeAttributesClassStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: DriverName, path: .driverName, description: The driver that the attributes are for}

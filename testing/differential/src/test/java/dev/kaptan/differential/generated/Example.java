@@ -1,19 +1,23 @@
 package dev.kaptan.differential.generated;
 
-import java.util.ArrayList;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.kaptan.api.model.json.Json;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.nio.file.Path;
 import dev.kaptan.api.model.json.Yaml;
 
-/** An object whose fields the generated cases vary. {@code examples/README.md} describes the format. */
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * An object whose fields the generated cases vary. {@code examples/README.md} describes the format.
+ */
 record Example(String name, ObjectNode declaration) {
     private static final Path DIRECTORY = Path.of("examples");
 
@@ -21,19 +25,32 @@ record Example(String name, ObjectNode declaration) {
     static List<Example> all() throws IOException {
         var examples = new ArrayList<Example>();
         try (var files = Files.list(DIRECTORY)) {
-            for (var file : files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList()) {
-                Yaml.parse(Files.readAllBytes(file)).forEachEntry((name, body) -> examples.add(new Example(name, (ObjectNode) body)));
+            for (var file :
+                    files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList()) {
+                Yaml.parse(Files.readAllBytes(file))
+                        .forEachEntry(
+                                (name, body) -> examples.add(new Example(name, (ObjectNode) body)));
             }
         }
         return examples;
     }
 
-    String kind() { return name.substring(0, name.indexOf('/')); }
+    String kind() {
+        return name.substring(0, name.indexOf('/'));
+    }
 
-    String apiVersion() { return declaration.path("apiVersion").asString("v1"); }
+    String apiVersion() {
+        return declaration.path("apiVersion").asString("v1");
+    }
 
     /** Returns the name of the object, unless it declares one, and of its namespace. */
-    String id() { return name.toLowerCase(Locale.ROOT).replace('/', '-'); }
+    String id() {
+        return name.toLowerCase(Locale.ROOT).replace('/', '-');
+    }
+
+    String recordingName() {
+        return "generated/" + id();
+    }
 
     /** Returns the object to create. */
     ObjectNode object() {
@@ -44,28 +61,44 @@ record Example(String name, ObjectNode declaration) {
     }
 
     /** Returns the status to write after the object was created, or a missing node. */
-    JsonNode status() { return declaration.path("status"); }
+    JsonNode status() {
+        return declaration.path("status");
+    }
 
     /** Returns whether cases may edit the field, or one below it. */
     boolean covers(String pointer) {
         var only = Json.strings(declaration.path("only"));
         if (only.isEmpty()) {
-            return !pointer.startsWith("/metadata/") || pointer.matches("/metadata/(name|generateName|labels|annotations|finalizers)");
+            return !pointer.startsWith("/metadata/")
+                    || pointer.matches(
+                            "/metadata/(name|generateName|labels|annotations|finalizers)");
         }
-        return only.stream().anyMatch(prefix -> (pointer + "/").startsWith(prefix + "/") || prefix.startsWith(pointer + "/"));
+        return only.stream()
+                .anyMatch(prefix ->
+                        (pointer + "/").startsWith(prefix + "/")
+                                || prefix.startsWith(pointer + "/"));
     }
 
-    /** Returns whether the example is only created, because its kind is not stored or it is incomplete. */
-    boolean isCreateOnly() { return declaration.path("createOnly").asBoolean(false); }
+    /**
+     * Returns whether the example is only created, because its kind is not stored or it is
+     * incomplete.
+     */
+    boolean isCreateOnly() {
+        return declaration.path("createOnly").asBoolean(false);
+    }
 
     String collectionPath() {
         var prefix = apiVersion().equals("v1") ? "/api/v1" : "/apis/" + apiVersion();
         if (declaration.has("path")) {
             return declaration.get("path").asString().replace("NAMESPACE", id());
         }
-        var kind = Objects.requireNonNull(BuiltInKinds.kinds().byApiVersion(apiVersion(), kind()), name);
+        var kind =
+                Objects.requireNonNull(
+                        BuiltInKinds.kinds().byApiVersion(apiVersion(), kind()), name);
         return prefix + (kind.namespaced() ? "/namespaces/" + id() : "") + "/" + kind.plural();
     }
 
-    String objectPath() { return collectionPath() + "/" + Json.text(object(), "metadata", "name"); }
+    String objectPath() {
+        return collectionPath() + "/" + Json.text(object(), "metadata", "name");
+    }
 }

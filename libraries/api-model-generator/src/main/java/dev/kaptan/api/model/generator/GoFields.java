@@ -1,20 +1,22 @@
 package dev.kaptan.api.model.generator;
 
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
 import java.util.Set;
-import java.io.UncheckedIOException;
 
 /**
- * Knows how Go encodes the empty value of each field, from {@code go-fields.txt}. A field that is newer than that table follows the API
- * conventions: it is always written if it is required, omitted when empty if it is a list or map, and otherwise a pointer.
+ * Knows how Go encodes the empty value of each field, from {@code go-fields.txt}. A field that is
+ * newer than that table follows the API conventions: it is always written if it is required,
+ * omitted when empty if it is a list or map, and otherwise a pointer.
  */
 final class GoFields {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -28,7 +30,9 @@ final class GoFields {
     GoFields(Path table, Map<String, ObjectNode> definitions) {
         this.definitions = definitions;
         try {
-            Files.readAllLines(table).stream().filter(line -> !line.startsWith("#")).forEach(this::read);
+            Files.readAllLines(table).stream()
+                    .filter(line -> !line.startsWith("#"))
+                    .forEach(this::read);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + table, e);
         }
@@ -37,37 +41,63 @@ final class GoFields {
     private void read(String line) {
         var words = List.of(line.split(" "));
         for (String field : words.subList(1, words.size())) {
-            byField.put(words.getFirst() + "." + field.replaceAll("[*!]", ""), new Encoding(field.contains("*"), field.endsWith("!")));
+            byField.put(
+                    words.getFirst() + "." + field.replaceAll("[*!]", ""),
+                    new Encoding(field.contains("*"), field.endsWith("!")));
         }
     }
 
     private Encoding encoding(String definition, String field) {
         var known = byField.get(definition + "." + field);
-        if (known != null) { return known; }
+        if (known != null) {
+            return known;
+        }
         JsonNode schema = definitions.getOrDefault(definition, NODES.objectNode());
         JsonNode property = schema.path("properties").path(field);
         boolean isKind = schema.has("x-kubernetes-group-version-kind");
-        boolean isRequired = schema.path("required").valueStream().anyMatch(name -> name.asString().equals(field));
-        if (isRequired || isKind && SECTIONS.contains(field)) { return new Encoding(false, true); }
-        return new Encoding(!isKind && !property.has("items") && !property.has("additionalProperties"), false);
+        boolean isRequired =
+                schema.path("required")
+                        .valueStream()
+                        .anyMatch(name -> name.asString().equals(field));
+        if (isRequired || isKind && SECTIONS.contains(field)) {
+            return new Encoding(false, true);
+        }
+        return new Encoding(
+                !isKind && !property.has("items") && !property.has("additionalProperties"), false);
     }
 
-    /** Returns whether a zero value on the wire is kept. Protobuf does not tell it from an omitted one. */
+    /**
+     * Returns whether a zero value on the wire is kept. Protobuf does not tell it from an omitted
+     * one.
+     */
     boolean keepsZero(String definition, String field) {
         var encoding = encoding(definition, field);
         return encoding.isPointer() || encoding.isAlwaysWritten();
     }
 
-    /** Adds {@code x-kaptan-omitempty}, the fields that are omitted when empty, and {@code x-kaptan-zero}, the values of those that are always written. */
-    void describe(String definition, ObjectNode schema) {
-        schema.path("properties").forEachEntry((field, property) -> {
-            var encoding = encoding(definition, field);
-            if (encoding.isAlwaysWritten()) {
-                schema.withObjectProperty("x-kaptan-zero").set(field, encoding.isPointer() ? NODES.nullNode() : zero(property));
-            } else if (!encoding.isPointer()) {
-                schema.withArrayProperty("x-kaptan-omitempty").add(field);
-            }
-        });
+    /**
+     * Adds {@code x-kaptan-omitempty}, the fields that are omitted when empty, and {@code
+     * x-kaptan-zero}, the values of those that are always written.
+     *
+     * @param keptWhenEmpty lists and maps that upstream rejects when they are empty, but not when
+     *     they are unset
+     */
+    void describe(String definition, ObjectNode schema, JsonNode keptWhenEmpty) {
+        schema.path("properties")
+                .forEachEntry((field, property) -> {
+                    var encoding = encoding(definition, field);
+                    if (encoding.isAlwaysWritten()) {
+                        schema.withObjectProperty("x-kaptan-zero")
+                                .set(
+                                        field,
+                                        encoding.isPointer() ? NODES.nullNode() : zero(property));
+                    } else if (!encoding.isPointer()
+                            && keptWhenEmpty
+                                    .valueStream()
+                                    .noneMatch(name -> name.asString().equals(field))) {
+                        schema.withArrayProperty("x-kaptan-omitempty").add(field);
+                    }
+                });
     }
 
     private static JsonNode zero(JsonNode property) {

@@ -23,8 +23,8 @@ public final class KindIndexCompiler {
     /**
      * Compiles the index, unless it exists and its inputs are unchanged.
      *
-     * @param args the declarations directory, the directory with {@code messages.yaml}, the
-     *     output directory, and the {@link BuildInputFingerprint} file
+     * @param args the declarations directory, the directory with {@code messages.yaml}, the output
+     *     directory, and the {@link BuildInputFingerprint} file
      */
     public static void main(String... args) throws IOException {
         if (args.length != 4) {
@@ -46,7 +46,13 @@ public final class KindIndexCompiler {
         var input = KindDeclarations.read(declarations);
         var definitions = new OpenApiDefinitionCompiler(input).compile();
         var goFields = new GoFields(declarations.resolve("go-fields.txt"), definitions);
-definitions.forEach(goFields::describe);
+        definitions.forEach((name, schema) ->
+                goFields.describe(
+                        name,
+                        schema,
+                        input.types()
+                                .getOrDefault(name, JSON.createObjectNode())
+                                .path("keptWhenEmpty")));
         write(output.resolve("kinds.json"), input.index());
         definitions.forEach((name, definition) ->
                 write(output.resolve("definitions").resolve(name + ".json"), definition));

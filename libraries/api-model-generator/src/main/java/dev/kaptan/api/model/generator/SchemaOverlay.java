@@ -23,6 +23,7 @@ import java.util.Map;
  *   enums: {restartPolicy: [Always, OnFailure, Never]}
  *   refs: {raw: RawExtension}
  *   atomic: true
+ *   keptWhenEmpty: [overhead]
  * </pre>
  */
 final class SchemaOverlay {

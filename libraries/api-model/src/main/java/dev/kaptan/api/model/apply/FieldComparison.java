@@ -5,11 +5,13 @@ import dev.kaptan.api.model.schema.Schema;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -74,7 +76,7 @@ record FieldComparison(FieldSet changed, FieldSet removed) {
         return value == null || value.isNull() || value.isContainer() && value.isEmpty();
     }
 
-    /** Returns the fields or list items of a value, keeping the first of any duplicate keys. */
+    /** Returns the fields or list items of a value. */
     private static Map<PathElement, JsonNode> children(
             @Nullable JsonNode value, @Nullable Schema schema) {
         var parts = new LinkedHashMap<PathElement, JsonNode>();
@@ -86,8 +88,14 @@ record FieldComparison(FieldSet changed, FieldSet removed) {
                     .forEach(entry ->
                             parts.put(PathElement.field(entry.getKey()), entry.getValue()));
         } else if (value.isArray() && schema != null) {
-            value.forEach(item -> parts.putIfAbsent(PathElement.ofItem(schema, item), item));
+            value.forEach(item ->
+                    parts.merge(PathElement.ofItem(schema, item), item, FieldComparison::opaque));
         }
         return parts;
+    }
+
+    /** Items with the same key are owned and compared as one scalar. */
+    private static JsonNode opaque(JsonNode earlier, JsonNode item) {
+        return JsonNodeFactory.instance.stringNode(Integer.toString(Objects.hash(earlier, item)));
     }
 }

@@ -5,6 +5,8 @@ import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.ResourceNames;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +42,7 @@ final class FieldFormatValidation {
     static void validate(String type, ObjectNode object, String prefix, FieldErrors errors) {
         for (FieldRule field : FIELDS.of(type)) {
             JsonNode value = object.path(field.name());
-            if (!value.isMissingNode()) {
+            if (!value.isMissingNode() && !value.isNull()) {
                 validate(field.qualifier(), value, prefix + field.name(), errors);
             }
         }
@@ -54,23 +56,13 @@ final class FieldFormatValidation {
                     errors.required(path, "must contain at least one key/value pair");
                 }
             }
-            case "secret" -> validateSecretReference(value, path, errors);
+
+            case "non-negative" ->
+                    ResourceNames.validateAmount("storage", new Field(value, path, errors));
+            case "object" -> new Field(value, path, errors).requireObjectIfSet();
             case "selector" -> LabelSelectorValidation.validate(value, path, errors);
             case "volume-mode" -> validateVolumeMode(value.asString(""), path, errors);
             default -> validateString(format, value.asString(""), path, errors);
-        }
-    }
-
-    private static void validateSecretReference(
-            JsonNode reference, String path, FieldErrors errors) {
-        for (String field : List.of("name", "namespace")) {
-            String value = reference.path(field).asString("");
-            if (value.isEmpty()) {
-                errors.required(path + "." + field);
-            } else {
-                String format = field.equals("name") ? "subdomain" : "label";
-                errors.invalid(path + "." + field, value, formatErrors(format, value));
-            }
         }
     }
 
@@ -96,8 +88,6 @@ final class FieldFormatValidation {
 
     private static List<String> formatErrors(String format, String value) {
         return switch (format) {
-            case "absolute-path" ->
-                    value.startsWith("/") ? List.of() : List.of("must be an absolute path");
             case "driver" -> NameValidation.dnsSubdomain(value.toLowerCase(Locale.ROOT));
             case "label" -> NameValidation.dnsLabel(value);
             case "label-key" -> NameValidation.qualifiedName(value);

@@ -85,6 +85,27 @@ public interface KindStrategy {
         return List.of();
     }
 
+    /** Like {@link #warnings}, for a status update. */
+    default List<String> statusWarnings(ObjectNode object) {
+        return List.of();
+    }
+
+    /**
+     * Returns the dotted paths that a write cannot change, and that its field manager therefore
+     * does not own. The status of a write to the main resource is not listed.
+     *
+     * @param subresource empty for the main resource
+     */
+    default List<String> resetFields(String subresource) {
+        return subresource.equals("status") ? List.of("spec") : List.of();
+    }
+
+    /**
+     * Sets the times that the server records. Runs after the {@code prepare...} methods. Modifies
+     * {@code object}.
+     */
+    default void recordTimes(ObjectNode object, @Nullable ObjectNode old, Instant now) {}
+
     /** Returns whether a PUT creates an object that does not exist. */
     default boolean allowsCreateOnUpdate() {
         return false;

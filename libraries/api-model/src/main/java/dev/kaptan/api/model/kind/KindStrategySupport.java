@@ -6,6 +6,8 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.List;
+
 /** Operations on status, metadata and generation that the kind strategies share. */
 public final class KindStrategySupport {
 
@@ -60,6 +62,25 @@ public final class KindStrategySupport {
     private static void setGeneration(ObjectNode object, long generation) {
         if (generation > 0) {
             Json.ensureObject(object, "metadata").set("generation", Json.number(generation));
+        }
+    }
+
+    /** Restores all metadata that a client could otherwise change through a subresource. */
+    public static void restoreMetadata(ObjectNode object, ObjectNode old) {
+        List.of("labels", "annotations", "finalizers", "ownerReferences")
+                .forEach(field -> restoreMetadataField(object, old, field));
+    }
+
+    /**
+     * Increments the generation if a metadata field has changed and {@link
+     * #bumpGenerationIfChanged} has not.
+     */
+    public static void bumpGenerationOnChangeOf(
+            String metadataField, ObjectNode object, ObjectNode old) {
+        if (!SemanticEquality.isEqual(
+                Json.at(object, "metadata", metadataField),
+                Json.at(old, "metadata", metadataField))) {
+            setGeneration(object, Json.at(old, "metadata", "generation").asLong(0) + 1);
         }
     }
 }

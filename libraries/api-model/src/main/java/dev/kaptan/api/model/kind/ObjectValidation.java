@@ -14,13 +14,22 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Runs the defaulting and validation steps of a write for any kind: metadata, then schema, then
  * strategy.
  */
 public final class ObjectValidation {
+    private static final Set<String> GROUPS_WITH_ANY_FINALIZERS =
+            Set.of(
+                    "admissionregistration.k8s.io",
+                    "apiregistration.k8s.io",
+                    "coordination.k8s.io",
+                    "policy",
+                    "rbac.authorization.k8s.io");
 
     private ObjectValidation() {}
 
@@ -41,8 +50,9 @@ public final class ObjectValidation {
         ObjectMetaValidation.validateCreate(
                 object, kind.namespaced(), kind.strategy()::validateName, errors);
         checkFinalizers(kind, object, errors);
-        checkSchema(kind, object, null, errors, warnings -> {});
-        errors.addAll(kind.strategy().validateCreate(object));
+        List<Cause> own = kind.strategy().validateCreate(object);
+        checkSchema(kind, object, null, own, errors, warnings -> {});
+        errors.addAll(own);
         checkRequired(kind, object, null, errors);
         return errors.causes();
     }
@@ -61,8 +71,9 @@ public final class ObjectValidation {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
         checkFinalizers(kind, object, errors);
-        checkSchema(kind, object, old, errors, warn);
-        errors.addAll(newErrors(kind, kind.strategy().validateUpdate(object, old), old));
+        List<Cause> own = newErrors(kind, kind.strategy().validateUpdate(object, old), old);
+        checkSchema(kind, object, old, own, errors, warn);
+        errors.addAll(own);
         checkRequired(kind, object, old, errors);
         return errors.causes();
     }
@@ -101,7 +112,8 @@ public final class ObjectValidation {
     }
 
     private static void checkFinalizers(Kind kind, ObjectNode object, FieldErrors errors) {
-        if (kind.strategy().requiresQualifiedFinalizers()) {
+        if (kind.strategy().requiresQualifiedFinalizers()
+                && !GROUPS_WITH_ANY_FINALIZERS.contains(kind.group())) {
             ObjectMetaValidation.requireQualifiedFinalizers(object, errors);
         }
     }
@@ -131,15 +143,24 @@ public final class ObjectValidation {
         warn.accept(result.warnings());
     }
 
+    /**
+     * @param own the strategy's errors; each replaces the schema's error with the same message,
+     *     whose path may not be upstream's
+     */
     private static void checkSchema(
             Kind kind,
             ObjectNode object,
             @Nullable ObjectNode old,
+            List<Cause> own,
             FieldErrors errors,
             Consumer<List<String>> warn) {
         CustomResourceSchema rules = kind.strategy().customSchema();
         if (rules == null) {
-            List<Cause> unknown = enumErrors(kind, object);
+            Set<String> reported = own.stream().map(Cause::message).collect(Collectors.toSet());
+            List<Cause> unknown =
+                    enumErrors(kind, object).stream()
+                            .filter(cause -> !reported.contains(cause.message()))
+                            .toList();
             errors.addAll(
                     old == null || unknown.isEmpty()
                             ? unknown
@@ -147,5 +168,16 @@ public final class ObjectValidation {
         } else {
             report(rules.check(object, old), errors, warn);
         }
+    }
+
+    /** Validates an update through a subresource that has its own strategy. */
+    public static List<Cause> validateSubresource(
+            Kind kind, SubresourceStrategy strategy, ObjectNode object, ObjectNode old) {
+        var errors = new FieldErrors();
+        ObjectMetaValidation.validateUpdate(object, old, errors);
+        checkFinalizers(kind, object, errors);
+        errors.addAll(without(enumErrors(kind, object), enumErrors(kind, old)));
+        errors.addAll(strategy.validate(object, old));
+        return errors.causes();
     }
 }

@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.kind;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.FieldRuleTable.FieldRule;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.schema.Schema;
@@ -104,17 +103,6 @@ final class RequiredFieldValidation {
                 }
             }
         }
-        validateAbsentStructs(schema, object, prefix);
-    }
-
-    /** Validates each missing required struct as if it were present but empty. */
-    private void validateAbsentStructs(Schema schema, ObjectNode object, String prefix) {
-        for (String name : schema.required()) {
-            Schema property = schema.property(name);
-            if (!object.has(name) && property != null && !property.properties().isEmpty()) {
-                validateObject(property, Json.object(), prefix + name);
-            }
-        }
     }
 
     private void reportMissing(FieldRule field, @Nullable Schema schema, String path) {
@@ -124,18 +112,6 @@ final class RequiredFieldValidation {
             case "subdomain" -> errors.invalid(path, "", NameValidation.dnsSubdomain(""));
             case "label" -> errors.invalid(path, "", NameValidation.dnsLabel(""));
             case "operator" -> errors.invalid(path, "", "not a valid selector operator");
-            case "address" ->
-                    errors.invalid(
-                            path,
-                            "",
-                            "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)");
-            case "header" ->
-                    errors.invalid(
-                            path,
-                            "",
-                            "a valid HTTP header must consist of alphanumeric characters or '-'"
-                                    + " (e.g. 'X-Header-Name', regex used for validation is"
-                                    + " '[-A-Za-z0-9]+')");
             case "driver" -> {
                 errors.required(path);
                 errors.invalid(path, "", NameValidation.dnsSubdomain(""));

@@ -21,7 +21,5 @@ public class StatusStrategy implements KindStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         KindStrategySupport.restoreField(object, old, "spec");
-        KindStrategySupport.restoreMetadataField(object, old, "labels");
-        KindStrategySupport.restoreMetadataField(object, old, "generation");
     }
 }

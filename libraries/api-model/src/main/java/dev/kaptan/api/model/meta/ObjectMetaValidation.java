@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -63,7 +64,9 @@ public final class ObjectMetaValidation {
 
     private static void validateCommon(JsonNode metadata, FieldErrors errors) {
         errors.addAll(validateLabels(metadata.path("labels"), "metadata.labels"));
-        validateAnnotations(metadata.path("annotations"), errors);
+        validateAnnotations(
+                new Field(metadata.path("annotations"), "metadata.annotations", errors));
+        errors.requireNonNegative("metadata.generation", metadata.path("generation").asLong(0));
         OwnerReferenceValidation.validate(metadata.path("ownerReferences"), errors);
         validateFinalizers(metadata.path("finalizers"), errors);
         int i = 0;
@@ -87,17 +90,31 @@ public final class ObjectMetaValidation {
         return errors.causes();
     }
 
-    private static void validateAnnotations(JsonNode annotations, FieldErrors errors) {
-        for (Map.Entry<String, JsonNode> entry : annotations.properties()) {
-            String key = entry.getKey();
-            errors.invalid(
-                    "metadata.annotations",
-                    key,
-                    NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT)));
+    /** Validates the keys and the total size of annotations. */
+    public static void validateAnnotations(Field annotations) {
+        for (String key : annotations.keys()) {
+            annotations
+                    .errors()
+                    .invalid(
+                            annotations.path(),
+                            key,
+                            NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT)));
         }
-        if (!annotationsFit(annotations)) {
-            errors.tooLong("metadata.annotations", MAX_ANNOTATION_BYTES);
+        if (!annotationsFit(annotations.value())) {
+            annotations.errors().tooLong(annotations.path(), MAX_ANNOTATION_BYTES);
         }
+    }
+
+    /** Validates the metadata of a template, which may have only labels and annotations. */
+    public static void validateTemplate(Field metadata) {
+        validateAnnotations(metadata.get("annotations"));
+        metadata.errors()
+                .addAll(
+                        validateLabels(
+                                metadata.get("labels").value(), metadata.get("labels").path()));
+        metadata.keys().stream()
+                .filter(name -> !name.equals("labels") && !name.equals("annotations"))
+                .forEach(name -> metadata.get(name).forbidden("cannot be set"));
     }
 
     /** Returns whether the annotations are within the size limit. */
@@ -114,6 +131,12 @@ public final class ObjectMetaValidation {
             String name = finalizer.asString("");
             errors.invalid("metadata.finalizers", name, NameValidation.qualifiedName(name));
         }
+        if (Json.strings(finalizers).containsAll(List.of("orphan", "foregroundDeletion"))) {
+            errors.invalidValue(
+                    "metadata.finalizers",
+                    finalizers,
+                    "finalizer orphan and foregroundDeletion cannot be both set");
+        }
     }
 
     /**
@@ -121,24 +144,36 @@ public final class ObjectMetaValidation {
      * only a warning instead.
      */
     public static void requireQualifiedFinalizers(ObjectNode object, FieldErrors errors) {
-        JsonNode finalizers = Json.at(object, "metadata", "finalizers");
-        for (int i = 0; i < finalizers.size(); i++) {
-            String name = finalizers.get(i).asString("");
-            boolean standard = List.of("orphan", "foregroundDeletion", "kubernetes").contains(name);
-            if (!standard && !name.contains("/")) {
-                errors.invalid(
-                        "metadata.finalizers[" + i + "]",
-                        name,
-                        "name is neither a standard finalizer name nor is it fully qualified");
-            }
+        new Field(object, "", errors)
+                .get("metadata", "finalizers").items().stream()
+                        .filter(name -> !name.text().contains("/"))
+                        .forEach(name -> name.check(ObjectMetaValidation::qualifiedFinalizer));
+    }
+
+    /** Returns the errors of a finalizer name that must be standard or domain-qualified. */
+    public static List<String> qualifiedFinalizer(String name) {
+        if (name.contains("/")) {
+            return NameValidation.qualifiedName(name);
         }
+        return List.of("orphan", "foregroundDeletion", "kubernetes").contains(name)
+                ? List.of()
+                : List.of("name is neither a standard finalizer name nor is it fully qualified");
     }
 
     /** Validates the metadata of an updated object. */
     public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         JsonNode metadata = object.path("metadata");
         validateCommon(metadata, errors);
-        for (String field : List.of("name", "namespace", "uid", "creationTimestamp")) {
+        String prefix = metadata.path("generateName").asString("");
+        errors.invalid("metadata.generateName", prefix, NameValidation.pathSegment(prefix + "a"));
+        for (String field :
+                List.of(
+                        "name",
+                        "namespace",
+                        "uid",
+                        "creationTimestamp",
+                        "deletionTimestamp",
+                        "deletionGracePeriodSeconds")) {
             String before = Json.text(old, "metadata", field);
             String after = metadata.path(field).asString("");
             if (!before.equals(after) && !after.isEmpty()) {

@@ -31,7 +31,7 @@ final class OwnerReferenceValidation {
     }
 
     private static void validateReference(JsonNode owner, FieldErrors errors) {
-        if (owner.path("apiVersion").asString("").isEmpty()) {
+        if (!owner.path("apiVersion").asString("").matches("([^/]*/)?[^/]+")) {
             errors.invalid(PATH + ".apiVersion", "", "version must not be empty");
         }
         for (String field : new String[] {"kind", "name", "uid"}) {

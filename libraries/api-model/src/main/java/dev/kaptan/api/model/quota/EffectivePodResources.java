@@ -3,6 +3,7 @@ package dev.kaptan.api.model.quota;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.resource.PodResourceSum;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,17 +20,22 @@ public final class EffectivePodResources {
      * @param list {@code requests} or {@code limits}
      */
     public static ResourceAmounts of(ObjectNode pod, String list) {
+        return ofContainers(pod.path("spec"), list)
+                .with(ResourceAmounts.of(Json.at(pod, "spec", "resources", list)));
+    }
+
+    /** Like {@link #of}, but ignores Pod-level resources. */
+    public static ResourceAmounts ofContainers(JsonNode spec, String list) {
         var sum =
                 new PodResourceSum<>(
                         ResourceAmounts.NONE, ResourceAmounts::plus, ResourceAmounts::max);
-        for (ObjectNode container : Json.objectsAt(pod, "spec", "containers")) {
+        for (ObjectNode container : Json.objectsAt(spec, "containers")) {
             sum.addContainer(ofContainer(container, list));
         }
-        for (ObjectNode init : Json.objectsAt(pod, "spec", "initContainers")) {
+        for (ObjectNode init : Json.objectsAt(spec, "initContainers")) {
             sum.addInitContainer(ofContainer(init, list), Json.text(init, "restartPolicy"));
         }
-        ResourceAmounts whole = ResourceAmounts.of(Json.at(pod, "spec", "resources", list));
-        return sum.total().with(whole);
+        return sum.total();
     }
 
     /**

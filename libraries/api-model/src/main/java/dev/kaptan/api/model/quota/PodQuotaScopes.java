@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.quota;
 
-import dev.kaptan.api.model.builtin.pod.PodQos;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.resource.QosClass;
 

@@ -23,7 +23,10 @@ public final class EnumValidation {
             JsonNode tree, Schema schema, String path, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> entry : tree.properties()) {
             Schema property = schema.property(entry.getKey());
-            if (property != null) {
+            // A required field that is unset is the concern of the rules that know whether it may
+            // be.
+            if (property != null
+                    && !entry.getValue().equals(schema.zeroValues().get(entry.getKey()))) {
                 String child = path.isEmpty() ? entry.getKey() : path + "." + entry.getKey();
                 validateValue(entry.getValue(), property, child, errors);
             }
@@ -32,7 +35,7 @@ public final class EnumValidation {
 
     private static void validateValue(
             JsonNode value, @Nullable Schema schema, String path, FieldErrors errors) {
-        if (schema == null) {
+        if (schema == null || value.isNull()) {
             return;
         }
         if (value.isObject()) {

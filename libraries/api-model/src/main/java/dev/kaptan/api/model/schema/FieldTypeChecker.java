@@ -37,7 +37,7 @@ public final class FieldTypeChecker {
     }
 
     private static void checkValue(JsonNode value, Schema schema, GoFieldLocation fieldLocation) {
-        if (value.isNull()) {
+        if (value.isNull() || schema.definition().endsWith(".RawExtension")) {
             return;
         }
         switch (schema.type()) {

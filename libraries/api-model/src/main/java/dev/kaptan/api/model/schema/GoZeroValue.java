@@ -17,7 +17,10 @@ final class GoZeroValue {
         return switch (schema.type()) {
             case OBJECT -> NODES.objectNode();
             case ARRAY -> NODES.arrayNode();
-            case STRING -> NODES.stringNode(text(schema));
+            case STRING ->
+                    schema.format().equals("date-time")
+                            ? NODES.nullNode()
+                            : NODES.stringNode(text(schema));
             case INTEGER, NUMBER -> NODES.numberNode(0);
             case BOOLEAN -> NODES.booleanNode(false);
             case ANY -> schema.intOrString() ? NODES.numberNode(0) : NODES.nullNode();

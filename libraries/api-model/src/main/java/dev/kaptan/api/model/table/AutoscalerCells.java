@@ -19,6 +19,9 @@ final class AutoscalerCells {
 
     static final Map<String, CellFunction> ALL =
             Map.of(
+                    "autoscalerMinimum",
+                    CellFunction.text(autoscaler ->
+                            Json.at(autoscaler, "spec", "minReplicas").asString("<unset>")),
                     "autoscalerReference",
                     CellFunction.text(autoscaler ->
                             Json.text(autoscaler, "spec", "scaleTargetRef", "kind")

@@ -36,6 +36,6 @@ final class RoleBindingCells {
     private static String name(ObjectNode subject) {
         String namespace = subject.path("namespace").asString("");
         String name = subject.path("name").asString("");
-        return namespace.isEmpty() ? name : namespace + "/" + name;
+        return Json.text(subject, "kind").equals("ServiceAccount") ? namespace + "/" + name : name;
     }
 }

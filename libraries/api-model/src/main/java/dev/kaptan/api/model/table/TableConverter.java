@@ -76,20 +76,15 @@ public final class TableConverter {
         return switch (column.source()) {
             case CellSource.ComputedValue computed ->
                     CellFunctionRegistry.named(computed.function()).of(object, now);
-            case CellSource.BuiltInPath path -> pathCell(column, path, object, now);
+            case CellSource.BuiltInPath path -> pathCell(path, object);
             case CellSource.CrdPath(JsonPath path) ->
                     AdditionalPrinterColumnCell.of(path, column.type(), object, now);
         };
     }
 
-    private static JsonNode pathCell(
-            PrinterColumn column, CellSource.BuiltInPath path, ObjectNode object, Instant now) {
+    private static JsonNode pathCell(CellSource.BuiltInPath path, ObjectNode object) {
         var compiled = PATHS.computeIfAbsent(path.jsonPath(), JsonPath::compile);
         var values = compiled.find(object);
-        if (column.type().equals("date")) {
-            String text = values.isEmpty() ? "" : values.getFirst().asString("");
-            return JsonNodeFactory.instance.stringNode(HumanDuration.since(text, now));
-        }
         if (values.isEmpty() && path.fallback() != null) {
             return path.fallback();
         }

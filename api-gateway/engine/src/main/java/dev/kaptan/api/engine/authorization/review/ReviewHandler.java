@@ -54,7 +54,6 @@ public final class ReviewHandler {
     public ApiResponse serve(ServedResource resource, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiateObject(request);
         ObjectNode review = RequestBodyDecoder.object(resource.kind(), request).object();
-        Json.ensureObject(review, "metadata").putNull("creationTimestamp");
         ObjectNode spec = Json.ensureObject(review, "spec");
         User user = request.user();
         ObjectNode status =

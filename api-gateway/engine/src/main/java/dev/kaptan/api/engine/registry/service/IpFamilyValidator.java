@@ -1,9 +1,11 @@
 package dev.kaptan.api.engine.registry.service;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.model.builtin.service.ClusterIpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +25,8 @@ final class IpFamilyValidator {
         if (needsNoAddress(spec)) {
             return;
         }
-        JsonNode old = request.old() == null ? Json.object() : request.old().path("spec");
+        JsonNode stored = request.old() == null ? Json.object() : request.old().path("spec");
+        JsonNode old = needsNoAddress(stored) ? Json.object() : stored;
         var errors = new FieldErrors();
         String policy = Json.text(spec, "ipFamilyPolicy");
         if (policy.equals("RequireDualStack") && !policy.equals(Json.text(old, "ipFamilyPolicy"))) {
@@ -33,6 +36,15 @@ final class IpFamilyValidator {
                     "this cluster is not configured for dual-stack services");
         }
         JsonNode families = spec.path("ipFamilies");
+        if (families.size() > 1
+                && (policy.isEmpty() || policy.equals("SingleStack"))
+                && !families.equals(old.path("ipFamilies"))) {
+            errors.invalid(
+                    "spec.ipFamilyPolicy",
+                    policy,
+                    "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are"
+                            + " specified");
+        }
         for (int i = 0; i < families.size(); i++) {
             if (families.get(i).asString("").equals("IPv6")
                     && !families.equals(old.path("ipFamilies"))) {
@@ -41,6 +53,7 @@ final class IpFamilyValidator {
             }
         }
         if (!errors.isEmpty()) {
+            ClusterIpValidation.validate(new Field(spec, "spec", errors));
             throw ApiException.invalid("", "Service", request.name(), errors.causes());
         }
     }
@@ -49,7 +62,7 @@ final class IpFamilyValidator {
      * Returns whether IP families are irrelevant: for ExternalName Services and headless ones
      * without a selector.
      */
-    private static boolean needsNoAddress(ObjectNode spec) {
+    private static boolean needsNoAddress(JsonNode spec) {
         return Json.text(spec, "type").equals("ExternalName")
                 || Json.text(spec, "clusterIP").equals("None") && spec.path("selector").isEmpty();
     }

@@ -17,6 +17,7 @@ import dev.kaptan.helpers.net.IpAddress;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
@@ -119,7 +120,9 @@ public final class ServiceAllocator implements IpAndPortAllocator {
             setIpFamilyDefaults(spec, ip, spec.path("selector").isEmpty());
             return;
         }
-        if (ip.isEmpty()) {
+        if (ip.isEmpty() && spec.has("clusterIPs")) {
+            return; // validation reports this
+        } else if (ip.isEmpty()) {
             ip = freeAddress(pendingAllocations);
         } else if (!IpAddress.isValid(ip)) {
             return; // validation reports this
@@ -139,14 +142,17 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         if (spec.path("clusterIPs").isEmpty()) {
             spec.putArray("clusterIPs").add(ip);
         }
-        if (spec.path("ipFamilies").isEmpty()) {
-            var families = spec.putArray("ipFamilies").add("IPv4");
-            if (any) {
-                families.add("IPv6");
-            }
-        }
         if (!spec.has("ipFamilyPolicy")) {
             spec.put("ipFamilyPolicy", any ? "RequireDualStack" : "SingleStack");
+        }
+        ArrayNode families = spec.withArrayProperty("ipFamilies");
+        if (families.isEmpty()) {
+            families.add("IPv4");
+        }
+        if (any
+                && families.size() == 1
+                && !Json.text(spec, "ipFamilyPolicy").equals("SingleStack")) {
+            families.add(families.get(0).asString().equals("IPv4") ? "IPv6" : "IPv4");
         }
     }
 
@@ -234,9 +240,27 @@ public final class ServiceAllocator implements IpAndPortAllocator {
                 requirePort(
                         requested, "spec.ports[" + i + "].nodePort", pendingAllocations, request);
             } else if (needed) {
-                all.get(i).put("nodePort", freePort(pendingAllocations));
+                ObjectNode twin = request.old() == null ? withSameNumber(all, all.get(i)) : null;
+                all.get(i)
+                        .put(
+                                "nodePort",
+                                twin == null
+                                        ? freePort(pendingAllocations)
+                                        : twin.path("nodePort").asInt());
             }
         }
+    }
+
+    /**
+     * Returns a port with the same number that has a node port. In a new Service, protocols share
+     * it.
+     */
+    private static @Nullable ObjectNode withSameNumber(List<ObjectNode> ports, ObjectNode port) {
+        return ports.stream()
+                .filter(other ->
+                        other.has("nodePort") && other.path("port").equals(port.path("port")))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Allocates the port on which a load balancer checks whether each node has endpoints. */

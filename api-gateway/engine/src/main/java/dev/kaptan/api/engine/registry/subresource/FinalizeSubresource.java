@@ -11,10 +11,7 @@ import dev.kaptan.api.engine.registry.write.WritePipeline;
 import dev.kaptan.api.engine.registry.write.WriteResult;
 import dev.kaptan.api.engine.registry.write.WriteScope;
 import dev.kaptan.api.engine.registry.write.WriteTarget;
-import dev.kaptan.api.engine.storage.object.MetadataFields;
-import dev.kaptan.api.model.json.Json;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -37,26 +34,12 @@ public final class FinalizeSubresource {
         OutputFormat format = OutputFormat.negotiate(namespaces.kind(), request);
         ObjectNode body = RequestBodyDecoder.object(namespaces.kind(), request).object();
         WriteTarget target = WriteTarget.of(namespaces, request);
-        RequestBodyDecoder.alignName(body, target);
+        RequestBodyDecoder.requireName(body, target);
         WriteResult updated =
                 pipeline.write(
                         target,
-                        WriteScope.AS_COMPUTED,
-                        UpdateFunction.ofExisting(target, old -> finalized(old, body)));
+                        WriteScope.SUBRESOURCE,
+                        UpdateFunction.ofExisting(target, old -> body.deepCopy()));
         return encoder.object(200, namespaces.kind(), updated.object(), format, List.of());
-    }
-
-    private static ObjectNode finalized(ObjectNode old, ObjectNode body) {
-        ObjectNode namespace = old.deepCopy();
-        JsonNode finalizers = Json.at(body, "spec", "finalizers");
-        ObjectNode spec = Json.ensureObject(namespace, "spec");
-        if (finalizers.isEmpty()) {
-            spec.remove("finalizers");
-        } else {
-            spec.set("finalizers", finalizers.deepCopy());
-        }
-        MetadataFields.of(namespace)
-                .put("resourceVersion", Json.text(body, "metadata", "resourceVersion"));
-        return namespace;
     }
 }

@@ -89,7 +89,7 @@ public final class TokenSubresource {
     /** Defaults the token's lifetime and audiences before validating admission sees them. */
     private void applyDefaults(ObjectNode body) {
         ObjectNode spec = Json.ensureObject(body, "spec");
-        if (!spec.has("expirationSeconds")) {
+        if (!spec.hasNonNull("expirationSeconds")) {
             spec.set("expirationSeconds", Json.number(DEFAULT_SECONDS));
         }
         if (spec.path("audiences").isEmpty()) {

@@ -3,8 +3,10 @@ package dev.kaptan.api.engine.registry.write;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.apply.FieldManager;
 import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
+import dev.kaptan.api.model.kind.Kind;
 
 import java.time.Clock;
+import java.util.ArrayList;
 
 /** Records the owners of fields in {@code metadata.managedFields}. */
 final class ManagedFieldsRecorder {
@@ -25,12 +27,15 @@ final class ManagedFieldsRecorder {
 
     /** Returns the fields that this write must not own, because it cannot change them. */
     private static String[] ignored(WriteTarget target, WriteScope writeScope) {
-        boolean separate = target.resource().kind().subresource("status") != null;
-        return switch (writeScope) {
-            case MAIN -> separate ? new String[] {"status"} : new String[0];
-            case STATUS -> new String[] {"spec", "metadata.labels"};
-            case SUBRESOURCE, AS_COMPUTED -> new String[0];
-        };
+        Kind kind = target.resource().kind();
+        var paths = new ArrayList<>(kind.strategy().resetFields(target.subresource()));
+        if (writeScope == WriteScope.MAIN && kind.subresource("status") != null) {
+            paths.add("status");
+        }
+        if (writeScope == WriteScope.STATUS && !kind.isTyped()) {
+            paths.add("metadata");
+        }
+        return paths.toArray(String[]::new);
     }
 
     /**

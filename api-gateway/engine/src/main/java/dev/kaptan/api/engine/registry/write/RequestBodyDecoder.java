@@ -110,4 +110,14 @@ public final class RequestBodyDecoder {
                             .formatted(own, target.name()));
         }
     }
+
+    /** Like {@link #alignName}, but a body without a name is a bad request. */
+    public static void requireName(ObjectNode object, WriteTarget target) {
+        if (MetadataFields.name(object).isEmpty()) {
+            throw ApiException.badRequest(
+                    "the name of the object (%s based on URL) was undeterminable: name must be provided"
+                            .formatted(target.name()));
+        }
+        alignName(object, target);
+    }
 }

@@ -116,12 +116,7 @@ public final class ServerSideApplyHandler {
                                     version.isEmpty() ? "/" : version,
                                     config.path("kind").asString("")));
         }
-        if (MetadataFields.name(config).isEmpty()) {
-            throw ApiException.badRequest(
-                    "the name of the object (%s based on URL) was undeterminable: name must be provided"
-                            .formatted(target.name()));
-        }
-        RequestBodyDecoder.alignName(config, target);
+        RequestBodyDecoder.requireName(config, target);
         RequestBodyDecoder.alignNamespace(config, target);
         if (Json.at(config, "metadata").hasNonNull("managedFields")) {
             throw ApiException.badRequest("metadata.managedFields must be nil");

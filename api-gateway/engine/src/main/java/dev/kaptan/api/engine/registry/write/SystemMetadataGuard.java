@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.registry.write;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -53,10 +54,11 @@ final class SystemMetadataGuard {
         requireRevision(target, object, old);
         for (String field : SYSTEM_FIELDS) {
             JsonNode value = oldMetadata.get(field);
-            if (value == null) {
-                metadata.remove(field);
-            } else {
+            if (value != null) {
                 metadata.set(field, value.deepCopy());
+            } else if (!field.startsWith("deletion") || metadata.path(field).isNull()) {
+                // A deletion mark that the client added stays, for validation to reject.
+                metadata.remove(field);
             }
         }
         metadata.remove("selfLink");
@@ -83,6 +85,15 @@ final class SystemMetadataGuard {
 
     private static void requireRevision(WriteTarget target, ObjectNode object, StoredObject old) {
         long given = StoredJsonCodec.revisionOf(object);
+        String text = Json.text(object, "metadata", "resourceVersion");
+        if (given == 0 && !text.matches("0*")) {
+            var errors = new FieldErrors();
+            errors.invalid(
+                    "metadata.resourceVersion",
+                    text,
+                    "must be a resourceVersion that the server has returned");
+            throw target.invalid(errors.causes());
+        }
         if (given == 0) {
             if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {
                 throw target.invalid(

@@ -28,7 +28,7 @@ public final class UpdateHandler {
         DecodedObject decoded = RequestBodyDecoder.object(resource.kind(), request);
         ObjectNode body = decoded.object();
         RequestBodyDecoder.alignNamespace(body, target);
-        RequestBodyDecoder.alignName(body, target);
+        RequestBodyDecoder.requireName(body, target);
         boolean creates = writeScope == WriteScope.MAIN && mayCreate(resource, body);
         UpdateFunction replacement =
                 old -> {

@@ -62,6 +62,9 @@ final class WriteSteps {
             ManagedFieldsRecorder.update(pendingWrite, clock);
             pendingWrite.view().mutate(admission, pendingWrite.admission());
             PendingWrite prepared = prepare(pendingWrite);
+            prepared.kind()
+                    .strategy()
+                    .recordTimes(prepared.object(), prepared.oldObject(), clock.instant());
             allocate(prepared);
             prepared.kind().normalizeEmptyFields(prepared.object());
             validate(prepared);
@@ -155,6 +158,8 @@ final class WriteSteps {
         }
         if (pendingWrite.writeScope() == WriteScope.MAIN) {
             pendingWrite.effects().warn(kind.strategy().warnings(object, old));
+        } else if (pendingWrite.writeScope() == WriteScope.STATUS) {
+            pendingWrite.effects().warn(kind.strategy().statusWarnings(object));
         }
     }
 
@@ -177,7 +182,9 @@ final class WriteSteps {
             case STATUS ->
                     ObjectValidation.validateStatusUpdate(
                             kind, object, old, pendingWrite.effects()::warn);
-            case SUBRESOURCE -> subresource(pendingWrite).validate(object, old);
+            case SUBRESOURCE ->
+                    ObjectValidation.validateSubresource(
+                            kind, subresource(pendingWrite), object, old);
             case AS_COMPUTED -> List.of();
         };
     }

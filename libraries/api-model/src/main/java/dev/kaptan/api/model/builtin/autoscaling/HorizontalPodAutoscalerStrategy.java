@@ -66,7 +66,7 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
 
     @Override
     public void prepareForCreate(ObjectNode autoscaler) {
-        autoscaler.putObject("status").put("currentReplicas", 0).put("desiredReplicas", 0);
+        autoscaler.putObject("status");
     }
 
     @Override
@@ -77,5 +77,10 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode autoscaler, ObjectNode old) {
         return HpaValidation.validate(autoscaler);
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode autoscaler, ObjectNode old) {
+        return HpaValidation.validateStatus(autoscaler);
     }
 }

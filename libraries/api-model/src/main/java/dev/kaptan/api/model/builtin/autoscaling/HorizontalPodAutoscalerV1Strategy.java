@@ -51,4 +51,9 @@ public final class HorizontalPodAutoscalerV1Strategy extends StatusStrategy {
     public StorageConversion storageConversion() {
         return new HpaV1Conversion();
     }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode autoscaler, ObjectNode old) {
+        return HpaValidation.validateStatus(autoscaler);
+    }
 }

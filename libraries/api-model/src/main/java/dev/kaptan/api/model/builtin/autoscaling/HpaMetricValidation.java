@@ -1,11 +1,12 @@
 package dev.kaptan.api.model.builtin.autoscaling;
 
-import dev.kaptan.api.model.builtin.pod.ResourceRequirementsValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectReferenceValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.ResourceNames;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,11 +94,21 @@ final class HpaMetricValidation {
             case "object" -> {
                 ObjectReferenceValidation.validateKindAndName(
                         source.path("describedObject"), path + ".describedObject", errors);
+                Field version =
+                        new Field(source, path, errors).get("describedObject", "apiVersion");
+                version.invalidIf(
+                        version.text().indexOf('/') != version.text().lastIndexOf('/'),
+                        "unexpected GroupVersion string: " + version.text());
                 validateMetricName(source, path);
                 requireTargetValue(target, place, "must set either a target value or averageValue");
             }
             default -> {
                 validateMetricName(source, path);
+                if (target.has("value") && target.has("averageValue")) {
+                    errors.forbidden(
+                            place + ".value",
+                            "may not set both a target value for metric and a per-pod target");
+                }
                 requireTargetValue(
                         target,
                         place,
@@ -111,7 +122,7 @@ final class HpaMetricValidation {
         if (name.isEmpty()) {
             errors.required(path + ".name", "must specify a resource name");
         } else if (kind.equals("containerResource")) {
-            ResourceRequirementsValidation.validateResourceName(name, path + ".name", errors);
+            errors.invalid(path + ".name", name, ResourceNames.containerResource(name));
         }
         if (kind.equals("containerResource")) {
             String container = source.path("container").asString("");

@@ -3,6 +3,7 @@ package dev.kaptan.api.model.builtin.autoscaling;
 import dev.kaptan.api.model.meta.ObjectReferenceValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,5 +53,12 @@ final class HpaValidation {
                 && !target.path("kind").asString("").equals("ReplicationController")) {
             errors.invalid(path, version, "apiVersion must specify API group");
         }
+    }
+
+    static List<Cause> validateStatus(ObjectNode autoscaler) {
+        Field status = Field.of(autoscaler).get("status");
+        status.get("currentReplicas").requireNonNegative();
+        status.get("desiredReplicas").requireNonNegative();
+        return status.causes();
     }
 }

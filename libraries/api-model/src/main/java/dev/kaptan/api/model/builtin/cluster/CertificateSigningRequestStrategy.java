@@ -14,7 +14,6 @@ import dev.kaptan.api.model.status.Status.Cause;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.ByteArrayInputStream;
@@ -103,22 +102,15 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
         KindStrategySupport.restoreField(request, old, "spec");
     }
 
-    /** Restores the old Approved and Denied conditions, which a status update cannot change. */
+    /** Undoes changes to an Approved or Denied condition. Validation rejects a new one. */
     @Override
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForStatusUpdate(request, old);
-        ArrayNode conditions = Json.array();
-        CsrConditionValidation.of(old).stream()
-                .filter(CsrConditionValidation::isApprovalDecision)
-                .forEach(conditions::add);
-        CsrConditionValidation.of(request).stream()
-                .filter(each -> !CsrConditionValidation.isApprovalDecision(each))
-                .forEach(conditions::add);
-        if (request.get("status") instanceof ObjectNode status) {
-            status.remove("conditions");
-            if (!conditions.isEmpty()) {
-                status.set("conditions", conditions);
-            }
+        for (ObjectNode decision : decisions(request)) {
+            decisions(old).stream()
+                    .filter(before -> before.path("type").equals(decision.path("type")))
+                    .findFirst()
+                    .ifPresent(before -> decision.removeAll().setAll(before));
         }
     }
 
@@ -156,6 +148,11 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
     public List<Cause> validateStatusUpdate(ObjectNode request, ObjectNode old) {
         var errors = new FieldErrors();
         CsrConditionValidation.validate(request, old, errors);
+        if (!decisions(request).equals(decisions(old))) {
+            errors.forbidden(
+                    "status.conditions",
+                    "updates may not add or modify a condition of type \"Approved\" or \"Denied\"");
+        }
         String before = Json.text(old, "status", "certificate");
         String after = Json.text(request, "status", "certificate");
         if (!after.equals(before)) {
@@ -230,5 +227,20 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                 errors.duplicate(path, usage);
             }
         }
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return switch (subresource) {
+            case "status" -> List.of("spec", "status.conditions");
+            case "approval" -> List.of("spec", "status.certificate");
+            default -> List.of("spec");
+        };
+    }
+
+    private static List<ObjectNode> decisions(ObjectNode request) {
+        return CsrConditionValidation.of(request).stream()
+                .filter(CsrConditionValidation::isApprovalDecision)
+                .toList();
     }
 }

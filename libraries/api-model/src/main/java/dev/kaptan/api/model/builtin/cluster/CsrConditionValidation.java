@@ -70,10 +70,7 @@ final class CsrConditionValidation {
             validateStatus(path + ".status", type, conditions.get(i), errors);
             if ((type.equals(APPROVED) && seen.contains(DENIED))
                     || (type.equals(DENIED) && seen.contains(APPROVED))) {
-                errors.invalid(
-                        path + ".type",
-                        type,
-                        "Approved and Denied conditions are mutually exclusive");
+                errors.invalid(PATH, type, "Approved and Denied conditions are mutually exclusive");
             }
             if (!seen.add(type)) {
                 errors.duplicate(path + ".type", type);

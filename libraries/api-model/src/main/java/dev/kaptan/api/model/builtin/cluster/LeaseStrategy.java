@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -15,12 +14,6 @@ import java.util.List;
  * acquire a Lease.
  */
 public final class LeaseStrategy implements KindStrategy {
-
-    /** Adds an empty spec if the client omits it, as upstream does. */
-    @Override
-    public void applyDefaults(ObjectNode lease) {
-        Json.ensureObject(lease, "spec");
-    }
 
     @Override
     public boolean allowsCreateOnUpdate() {

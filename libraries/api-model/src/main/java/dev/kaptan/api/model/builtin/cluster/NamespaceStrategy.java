@@ -3,7 +3,13 @@ package dev.kaptan.api.model.builtin.cluster;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
+import dev.kaptan.api.model.kind.SubresourceStrategy;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -24,6 +30,8 @@ public final class NamespaceStrategy implements KindStrategy {
     /** Labels every namespace with its name, so that selectors can match it. */
     @Override
     public void applyDefaults(ObjectNode namespace) {
+        ObjectNode status = Json.ensureObject(namespace, "status");
+        status.putIfAbsent("phase", status.stringNode("Active"));
         String name = Json.text(namespace, "metadata", "name");
         if (!name.isEmpty()) {
             Json.ensureObject(namespace, "metadata", "labels").put(NAME_LABEL, name);
@@ -70,5 +78,58 @@ public final class NamespaceStrategy implements KindStrategy {
     @Override
     public List<String> validateName(String name) {
         return NameValidation.dnsLabel(name);
+    }
+
+    @Override
+    public List<Cause> validateCreate(ObjectNode namespace) {
+        Field finalizers = Field.of(namespace).get("spec", "finalizers");
+        finalizers
+                .items()
+                .forEach(each ->
+                        each.reportedAt(finalizers.path())
+                                .check(ObjectMetaValidation::qualifiedFinalizer));
+        return finalizers.causes();
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode namespace, ObjectNode old) {
+        Field phase = Field.of(namespace).get("status", "phase").reportedAt("status.Phase");
+        boolean isDeleted = Json.at(namespace, "metadata").has("deletionTimestamp");
+        phase.invalidIf(
+                !isDeleted && !phase.is("Active"),
+                "may only be 'Active' if `deletionTimestamp` is empty");
+        phase.invalidIf(
+                isDeleted && !phase.is("Terminating"),
+                "may only be 'Terminating' if `deletionTimestamp` is not empty");
+        return phase.causes();
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty()
+                ? List.of()
+                : List.of(subresource.equals("status") ? "spec" : "status");
+    }
+
+    @Override
+    public @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
+        return subresource.equals("finalize") ? new FinalizeStrategy() : null;
+    }
+
+    private static final class FinalizeStrategy implements SubresourceStrategy {
+        @Override
+        public void prepare(ObjectNode namespace, ObjectNode old) {
+            KindStrategySupport.restoreField(namespace, old, "status");
+        }
+
+        @Override
+        public List<Cause> validate(ObjectNode namespace, ObjectNode old) {
+            Field finalizers = Field.of(namespace).get("spec", "finalizers");
+            List<String> before = Json.strings(Json.at(old, "spec", "finalizers"));
+            finalizers.items().stream()
+                    .filter(each -> !before.contains(each.text()))
+                    .forEach(each -> each.check(ObjectMetaValidation::qualifiedFinalizer));
+            return finalizers.causes();
+        }
     }
 }

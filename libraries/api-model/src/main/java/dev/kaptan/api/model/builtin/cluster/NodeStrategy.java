@@ -1,13 +1,17 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
+import dev.kaptan.api.model.validation.ResourceNames;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,18 +19,22 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The strategy for Nodes, based on upstream's registry/core/node. Unlike other kinds, a Node can be
  * created with a status.
  */
 public final class NodeStrategy implements KindStrategy {
+    private final KubernetesRelease release;
 
-    private static final String UPDATE_FORBIDDEN_MESSAGE =
-            "node updates may only change labels, taints, or capacity";
+    public NodeStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     @Override
     public void applyDefaults(ObjectNode node) {
+        alignPodCidrs(Json.ensureObject(node, "spec"));
         if (node.get("status") instanceof ObjectNode status
                 && !status.has("allocatable")
                 && status.has("capacity")) {
@@ -34,13 +42,33 @@ public final class NodeStrategy implements KindStrategy {
         }
     }
 
+    /** Keeps {@code podCIDR} and {@code podCIDRs} equal. The older field wins. */
+    private static void alignPodCidrs(ObjectNode spec) {
+        String range = Json.text(spec, "podCIDR");
+        JsonNode first = spec.path("podCIDRs").path(0);
+        if (!range.isEmpty() && !range.equals(first.asString(""))) {
+            spec.putArray("podCIDRs").add(range);
+        } else if (!first.isMissingNode()) {
+            spec.set("podCIDR", first);
+        }
+    }
+
+    /** Drops the fields of dynamic kubelet configuration, which was removed in 1.24. */
+    @Override
+    public void prepareForCreate(ObjectNode node) {
+        Json.ensureObject(node, "spec").remove("configSource");
+        Json.ensureObject(node, "status").remove("config");
+    }
+
     @Override
     public void prepareForUpdate(ObjectNode node, ObjectNode old) {
+        prepareForCreate(node);
         KindStrategySupport.restoreField(node, old, "status");
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode node, ObjectNode old) {
+        prepareForCreate(node);
         KindStrategySupport.restoreField(node, old, "spec");
     }
 
@@ -53,36 +81,48 @@ public final class NodeStrategy implements KindStrategy {
             // Report errors under metadata.taints, the legacy path that upstream uses.
             validateTaint(taints.get(i), "metadata.taints[" + i + "]", seen, errors);
         }
-        validatePodCidrs(node.path("spec"), errors);
+        Field ranges = new Field(node, "", errors).get("spec", "podCIDRs");
+        ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text, release)));
+        IpFields.requireDistinctFamilies(ranges, Json.strings(ranges.value()), "CIDR");
+        validateResources(new Field(node, "", errors).get("status"));
         return errors.causes();
     }
 
-    /**
-     * Validates the Pod CIDRs. As upstream, {@code podCIDR} overrides {@code podCIDRs} if they
-     * differ.
-     */
-    private static void validatePodCidrs(JsonNode spec, FieldErrors errors) {
-        String first = spec.path("podCIDR").asString("");
-        JsonNode all = spec.path("podCIDRs");
-        List<String> ranges =
-                first.isEmpty() || first.equals(all.path(0).asString(""))
-                        ? all.valueStream().map(range -> range.asString("")).toList()
-                        : List.of(first);
-        var bits = new HashSet<Integer>();
-        for (int i = 0; i < ranges.size(); i++) {
-            IpPrefix range = IpPrefix.parseLenient(ranges.get(i));
-            if (range == null) {
-                errors.invalid(
-                        "spec.podCIDRs[" + i + "]",
-                        ranges.get(i),
-                        IpValidation.INVALID_CIDR_MESSAGE);
-            } else if (!bits.add(range.address().bits())) {
-                errors.invalidValue(
-                        "spec.podCIDRs",
-                        all,
-                        "may specify no more than one CIDR for each IP family");
-            }
+    private static void validateResources(Field status) {
+        for (Field list : List.of(status.get("capacity"), status.get("allocatable"))) {
+            list.keys().forEach(name -> ResourceNames.validateAmount(name, list.get(name)));
         }
+        Field swap = status.get("nodeInfo", "swap", "capacity");
+        if (swap.isSet()) {
+            swap.reportedAt("metadata.nodeSwapStatus.capacity").requirePositive();
+        }
+    }
+
+    private static List<Cause> statusErrors(ObjectNode node) {
+        Field status = Field.of(node).get("status");
+        validateResources(status);
+        status.get("addresses").requireUnique(address -> address);
+        return status.causes();
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode node, @Nullable ObjectNode old) {
+        Field spec = Field.of(node).get("spec");
+        var unused =
+                Stream.of(spec.get("externalID"))
+                        .filter(Field::isSet)
+                        .map(id ->
+                                id.warning(
+                                        "this field is deprecated, and is unused by Kubernetes"));
+        return Stream.concat(
+                        unused,
+                        spec.get("podCIDRs").items().stream().flatMap(IpFields::cidrWarnings))
+                .toList();
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode node, ObjectNode old) {
+        return statusErrors(node);
     }
 
     private static void validateTaint(
@@ -94,6 +134,10 @@ public final class NodeStrategy implements KindStrategy {
         errors.invalid(path + ".value", value, NameValidation.labelValue(value));
         if (effect.isEmpty()) {
             errors.required(path + ".effect");
+        } else {
+            new Field(taint, path, errors)
+                    .get("effect")
+                    .requireOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
         }
         if (!seen.add(key + ":" + effect)) {
             ObjectNode shown = Json.object().put("Key", key).put("Value", value);
@@ -106,11 +150,18 @@ public final class NodeStrategy implements KindStrategy {
     public List<Cause> validateUpdate(ObjectNode node, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(node));
-        for (String field : List.of("podCIDR", "providerID")) {
-            String before = Json.text(old, "spec", field);
-            if (!before.isEmpty() && !before.equals(Json.text(node, "spec", field))) {
-                errors.forbidden("spec." + field, UPDATE_FORBIDDEN_MESSAGE);
+        Field spec = new Field(node, "", errors).get("spec");
+        Field before = Field.of(old).get("spec");
+        for (String field : List.of("podCIDRs", "providerID")) {
+            if (before.get(field).isSet() && spec.get(field).differsFrom(before.get(field))) {
+                spec.get(field)
+                        .forbidden(
+                                "node updates may not change %s except from \"\" to valid"
+                                        .formatted(field));
             }
+        }
+        if (spec.get("externalID").differsFrom(before.get("externalID"))) {
+            spec.get("externalID").forbidden("may not be updated");
         }
         return errors.causes();
     }

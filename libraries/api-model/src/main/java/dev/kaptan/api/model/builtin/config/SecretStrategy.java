@@ -5,6 +5,9 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The strategy for Secrets, based on upstream's registry/core/secret. */
 public final class SecretStrategy implements KindStrategy {
@@ -63,7 +67,8 @@ public final class SecretStrategy implements KindStrategy {
                     errors.required("data[password]");
                 }
             }
-            case "kubernetes.io/ssh-auth" -> requireKey(secret, "ssh-privatekey", errors);
+            case "kubernetes.io/ssh-auth" ->
+                    new Field(secret, "", errors).get("data").key("ssh-privatekey").require();
             case "kubernetes.io/tls" -> {
                 requireKey(secret, "tls.crt", errors);
                 requireKey(secret, "tls.key", errors);
@@ -111,5 +116,26 @@ public final class SecretStrategy implements KindStrategy {
         ConfigDataValidation.validateImmutable(secret, old, List.of("data"), errors);
         errors.addAll(validateCreate(secret));
         return errors.causes();
+    }
+
+    /** Warns of a TLS Secret whose values are not PEM. */
+    @Override
+    public List<String> warnings(ObjectNode secret, @Nullable ObjectNode old) {
+        if (!Json.text(secret, "type").equals("kubernetes.io/tls")) {
+            return List.of();
+        }
+        return Stream.of("tls.crt", "tls.key")
+                .filter(key ->
+                        !new String(
+                                        Base64.getMimeDecoder()
+                                                .decode(Json.text(secret, "data", key)),
+                                        StandardCharsets.US_ASCII)
+                                .contains("-----BEGIN "))
+                .limit(1)
+                .map(key ->
+                        "tls: failed to find any PEM data in "
+                                + (key.equals("tls.crt") ? "certificate" : "key")
+                                + " input")
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -29,5 +30,16 @@ public final class ResourceClaimStrategy extends StatusStrategy {
             errors.immutable("spec", claim.path("spec"));
         }
         return errors.causes();
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode claim, ObjectNode old) {
+        return ResourceClaimStatusValidation.validate(claim, old);
     }
 }

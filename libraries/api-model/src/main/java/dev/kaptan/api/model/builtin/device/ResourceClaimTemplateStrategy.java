@@ -6,8 +6,8 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -26,8 +26,8 @@ public final class ResourceClaimTemplateStrategy implements KindStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode template) {
         var errors = new FieldErrors();
-        JsonNode labels = Json.at(template, "spec", "metadata", "labels");
-        errors.addAll(ObjectMetaValidation.validateLabels(labels, "spec.metadata.labels"));
+        ObjectMetaValidation.validateTemplate(
+                new Field(template, "", errors).get("spec", "metadata"));
         errors.addAll(
                 ResourceClaimValidation.validate(Json.at(template, "spec", "spec"), "spec.spec"));
         return errors.causes();

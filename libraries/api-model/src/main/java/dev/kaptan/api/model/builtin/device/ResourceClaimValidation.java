@@ -1,8 +1,10 @@
 package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -10,11 +12,15 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Validates the spec of a ResourceClaim as upstream does, without compiling its CEL expressions.
  */
 final class ResourceClaimValidation {
+    static final String UNKNOWN_REQUEST =
+            "must be the name of a request in the claim or the name of a request and a subrequest"
+                    + " separated by '/'";
 
     /** Upstream's limit on the length of lists in a ResourceClaim's spec. */
     private static final int MAX_ITEMS = 32;
@@ -55,6 +61,11 @@ final class ResourceClaimValidation {
             ObjectNode constraint = constraints.get(i);
             String place = path + ".constraints[" + i + "]";
             validateRequestReferences(constraint.path("requests"), place + ".requests");
+            Stream.of("matchAttribute", "distinctAttribute")
+                    .forEach(name ->
+                            new Field(constraint, place, errors)
+                                    .get(name)
+                                    .checkIfSet(DeviceNames::fullyQualified));
             if (!constraint.has("matchAttribute") && !constraint.has("distinctAttribute")) {
                 errors.required(place + ".matchAttribute");
             }
@@ -97,6 +108,10 @@ final class ResourceClaimValidation {
     private void validateCount(JsonNode request, String path) {
         validateMaxItems(MAX_ITEMS, request, "selectors", path);
         validateMaxItems(MAX_TOLERATIONS, request, "tolerations", path);
+        new Field(request, path, errors)
+                .get("tolerations")
+                .items()
+                .forEach(ResourceClaimValidation::validateToleration);
         long count = request.path("count").asLong(0);
         boolean all = request.path("allocationMode").asString("").equals("All");
         if (all && count != 0) {
@@ -112,15 +127,22 @@ final class ResourceClaimValidation {
         for (int i = 0; i < requests.size(); i++) {
             String name = requests.get(i).asString("");
             if (!names.contains(name)) {
-                errors.invalid(
-                        path + "[" + i + "]",
-                        name,
-                        "must be the name of a request in the claim or the name of a request and a"
-                                + " subrequest separated by '/'");
+                errors.invalid(path + "[" + i + "]", name, UNKNOWN_REQUEST);
             }
             if (!seen.add(name)) {
                 errors.duplicate(path + "[" + i + "]", name);
             }
         }
+    }
+
+    private static void validateToleration(Field toleration) {
+        toleration.get("key").checkIfSet(NameValidation::qualifiedName);
+        toleration.get("operator").requireOneOf("Equal", "Exists");
+        toleration.get("effect").checkOneOf("NoExecute", "NoSchedule", "None");
+        Field value = toleration.get("value");
+        value.check(NameValidation::labelValue);
+        value.invalidIf(
+                value.isSet() && toleration.get("operator").is("Exists"),
+                "must be empty for operator `Exists`");
     }
 }

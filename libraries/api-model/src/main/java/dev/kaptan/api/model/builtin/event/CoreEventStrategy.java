@@ -1,28 +1,20 @@
 package dev.kaptan.api.model.builtin.event;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for core Events, the storage version. */
 public final class CoreEventStrategy implements KindStrategy {
-
-    @Override
-    public void applyDefaults(ObjectNode event) {
-        for (String field : List.of("reportingComponent", "reportingInstance")) {
-            if (!event.has(field)) {
-                event.put(field, "");
-            }
-        }
-        Json.ensureObject(event, "source");
-        Json.ensureObject(event, "involvedObject");
-    }
+    private static final int MAX_NAME_LENGTH = 128;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
     /** Accepts any path segment, because Event names derive from object names of any kind. */
     @Override
@@ -36,29 +28,57 @@ public final class CoreEventStrategy implements KindStrategy {
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode event) {
-        return validateNamespace(event, "involvedObject");
+    public boolean requiresQualifiedFinalizers() {
+        return false;
+    }
+
+    @Override
+    public List<Cause> validateCreate(ObjectNode object) {
+        Field event = Field.of(object);
+        validate(event, "reportingComponent");
+        return event.causes();
+    }
+
+    @Override
+    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
+        return validateCreate(object);
     }
 
     /**
-     * Validates an Event's namespace. An Event about a cluster-scoped object must be in {@code
-     * default} or {@code kube-system}. Any other Event without {@code eventTime} must be in the
-     * involved object's namespace.
+     * Validates an Event in the core format. One with an {@code eventTime} must say who reported
+     * what.
+     *
+     * @param controllerPath the name of {@code reportingComponent} in the client's API version
      */
-    static List<Cause> validateNamespace(ObjectNode event, String referenceField) {
-        var errors = new FieldErrors();
-        String own = Json.text(event, "metadata", "namespace");
-        String namespace = Json.text(event, referenceField, "namespace");
-        boolean cluster = namespace.isEmpty();
-        boolean timed = !event.path("eventTime").asString("").isEmpty();
+    static void validate(Field event, String controllerPath) {
+        boolean isTimed = event.get("eventTime").isSet();
+        Field own = event.get("metadata", "namespace");
+        Field involved = event.get("involvedObject", "namespace");
         boolean fits =
-                cluster
-                        ? List.of("default", "kube-system").contains(own)
-                        : timed || own.equals(namespace);
+                involved.isEmpty()
+                        ? own.is("default") || isTimed && own.is("kube-system")
+                        : isTimed || own.is(involved.text());
         if (!fits) {
-            errors.invalid(
-                    referenceField + ".namespace", namespace, "does not match event.namespace");
+            event.errors()
+                    .invalid(involved.path(), involved.text(), "does not match event.namespace");
         }
-        return errors.causes();
+        if (isTimed) {
+            event.get("reportingComponent")
+                    .reportedAt(controllerPath)
+                    .checkRequired(NameValidation::qualifiedName);
+            Stream.of("reportingInstance", "action", "reason")
+                    .map(event::get)
+                    .forEach(field -> {
+                        field.require();
+                        limit(field, MAX_NAME_LENGTH);
+                    });
+            limit(event.get("message"), MAX_MESSAGE_LENGTH);
+        }
+    }
+
+    private static void limit(Field field, int max) {
+        if (field.text().getBytes(StandardCharsets.UTF_8).length > max) {
+            field.errors().invalid(field.path(), "", "can have at most " + max + " characters");
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.kaptan.api.model.kind.StorageConversion;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
  * field names.
  */
 record EventConversion() implements StorageConversion {
+    /** Core Events have these fields even if they are empty. */
+    private static final List<String> REPORTER_FIELDS =
+            List.of("reportingController", "reportingInstance");
 
     private static final Map<String, String> EVENTS_TO_CORE =
             Map.of(
@@ -41,12 +45,19 @@ record EventConversion() implements StorageConversion {
 
     @Override
     public ObjectNode fromStored(ObjectNode stored) {
-        return renamed(stored, CORE_TO_EVENTS, "events.k8s.io/v1");
+        ObjectNode event = renamed(stored, CORE_TO_EVENTS, "events.k8s.io/v1");
+        REPORTER_FIELDS.stream()
+                .filter(field -> Json.text(event, field).isEmpty())
+                .forEach(event::remove);
+        return event;
     }
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
-        return renamed(served, EVENTS_TO_CORE, "v1");
+        ObjectNode event = renamed(served, EVENTS_TO_CORE, "v1");
+        REPORTER_FIELDS.forEach(field ->
+                event.putIfAbsent(EVENTS_TO_CORE.getOrDefault(field, field), event.stringNode("")));
+        return event;
     }
 
     private static ObjectNode renamed(

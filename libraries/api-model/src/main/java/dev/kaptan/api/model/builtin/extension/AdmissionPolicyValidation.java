@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,6 +37,14 @@ final class AdmissionPolicyValidation {
                 errors.required("spec.matchConstraints.resourceRules");
             }
         }
+        new Field(spec, "spec", errors)
+                .get("variables").items().stream()
+                        .map(variable -> variable.get("name"))
+                        .filter(name -> !name.isEmpty())
+                        .forEach(name ->
+                                name.invalidIf(
+                                        !name.text().matches("[_a-zA-Z]\\w*"),
+                                        "name is not a valid CEL identifier"));
         AdmissionRuleValidation.validateMatchConditions(
                 Json.objectsAt(spec, "matchConditions"), "spec.matchConditions", errors);
     }
@@ -73,6 +82,18 @@ final class AdmissionPolicyValidation {
                     "spec.paramKind.apiVersion",
                     version,
                     "unexpected GroupVersion string: " + version);
+        } else {
+            int slash = version.indexOf('/');
+            if (slash > 0) {
+                errors.invalid(
+                        "spec.paramKind.apiVersion",
+                        version,
+                        NameValidation.dnsSubdomain(version.substring(0, slash)));
+            }
+            errors.invalid(
+                    "spec.paramKind.apiVersion",
+                    version,
+                    NameValidation.dns1035Label(version.substring(slash + 1)));
         }
         if (name.isEmpty()) {
             errors.required("spec.paramKind.kind");
@@ -114,12 +135,15 @@ final class AdmissionPolicyValidation {
         LabelSelectorValidation.validate(
                 match.path("namespaceSelector"), path + ".namespaceSelector", errors);
         LabelSelectorValidation.validate(
-                match.path("objectSelector"), path + ".labelSelector", errors);
+                match.path("objectSelector"), path + ".objectSelector", errors);
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             List<ObjectNode> rules = Json.objectsAt(match, list);
             for (int i = 0; i < rules.size(); i++) {
                 AdmissionRuleValidation.validate(
                         rules.get(i), path + "." + list + "[" + i + "].", errors);
+                Field names = new Field(match, path, errors).get(list).item(i).get("resourceNames");
+                names.requireUnique(name -> name);
+                names.items().forEach(name -> name.check(NameValidation::pathSegment));
             }
         }
     }

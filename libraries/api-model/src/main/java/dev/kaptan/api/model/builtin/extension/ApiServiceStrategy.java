@@ -42,9 +42,12 @@ public final class ApiServiceStrategy extends StatusStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode apiService, ObjectNode old) {
         KindStrategySupport.restoreField(apiService, old, "spec");
-        for (String field : List.of("labels", "annotations", "finalizers", "ownerReferences")) {
-            KindStrategySupport.restoreMetadataField(apiService, old, field);
-        }
+        KindStrategySupport.restoreMetadata(apiService, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 
     @Override

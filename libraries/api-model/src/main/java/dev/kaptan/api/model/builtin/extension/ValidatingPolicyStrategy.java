@@ -1,10 +1,13 @@
 package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
+import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,7 +57,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
             errors.invalid(path + "message", message, "message must not contain line breaks");
         }
         String reason = Json.text(validation, "reason");
-        if (!reason.isEmpty() && !REASONS.contains(reason)) {
+        if (validation.has("reason") && !REASONS.contains(reason)) {
             errors.notSupported(path + "reason", reason, REASONS);
         }
     }
@@ -77,5 +80,25 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
                 errors.duplicate(path, key);
             }
         }
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode policy, ObjectNode old) {
+        Field status = Field.of(policy).get("status");
+        status.get("typeChecking", "expressionWarnings")
+                .items()
+                .forEach(warning -> {
+                    warning.get("fieldRef").require();
+                    warning.get("warning").require();
+                });
+        ConditionValidation.validate(
+                status.get("conditions").value(), "status.conditions", status.errors());
+        return status.causes();
     }
 }

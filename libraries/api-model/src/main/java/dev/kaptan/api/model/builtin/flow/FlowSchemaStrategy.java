@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.flow;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -51,5 +52,21 @@ public final class FlowSchemaStrategy extends SpecStatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode schema, ObjectNode old) {
         return validateCreate(schema);
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
+        return FlowConditionValidation.validate(object);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.flow;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -32,7 +33,7 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
         if (Json.text(level, "metadata", "name").equals(EXEMPT) != exempt) {
             errors.invalid("spec.type", type, "must be 'Exempt' if and only if `name` is 'exempt'");
         }
-        if (!spec.has("type")) {
+        if (type.isEmpty()) {
             errors.notSupported("spec.type", "", List.of("Exempt", "Limited"));
         } else if (exempt) {
             if (spec.has("limited")) {
@@ -79,7 +80,7 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
 
     private static void validateLimitResponse(JsonNode response, String path, FieldErrors errors) {
         boolean queuing = response.has("queuing");
-        if (!response.has("type")) {
+        if (Json.text(response, "type").isEmpty()) {
             errors.notSupported(path + ".type", "", List.of("Queue", "Reject"));
         } else if (response.path("type").asString("").equals("Reject") && queuing) {
             errors.forbidden(
@@ -130,5 +131,21 @@ public final class PriorityLevelStrategy extends SpecStatusStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode level, ObjectNode old) {
         return validateCreate(level);
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
+        return FlowConditionValidation.validate(object);
     }
 }

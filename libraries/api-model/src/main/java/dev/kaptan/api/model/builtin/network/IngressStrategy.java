@@ -5,28 +5,76 @@ import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ObjectReferenceValidation;
 import dev.kaptan.api.model.names.DomainNameValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
+import dev.kaptan.helpers.net.IpAddress;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for Ingresses, based on upstream's registry/networking/ingress. */
 public final class IngressStrategy extends SpecStatusStrategy {
+    private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
+    private final KubernetesRelease release;
+
+    public IngressStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     private static final List<String> PATH_TYPES =
             List.of("Exact", "ImplementationSpecific", "Prefix");
 
     @Override
-    public void prepareForCreate(ObjectNode ingress) {
-        super.prepareForCreate(ingress);
-        Json.ensureObject(ingress, "status").putObject("loadBalancer");
+    public List<Cause> validateCreate(ObjectNode object) {
+        Field ingress = Field.of(object);
+        ingress.errors().addAll(validateSpec(object));
+        Field annotation =
+                ingress.get("metadata", "annotations", CLASS_ANNOTATION)
+                        .reportedAt("annotations." + CLASS_ANNOTATION);
+        Field name = ingress.get("spec", "ingressClassName");
+        annotation.invalidIf(
+                annotation.isSet() && name.isSet() && annotation.differsFrom(name),
+                "must match `ingressClassName` when both are specified");
+        return ingress.causes();
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode ingress) {
+    public List<String> warnings(ObjectNode ingress, @Nullable ObjectNode old) {
+        return old == null
+                        && Json.at(ingress, "metadata", "annotations").has(CLASS_ANNOTATION)
+                        && !ingress.path("spec").has("ingressClassName")
+                ? List.of(
+                        "annotation \""
+                                + CLASS_ANNOTATION
+                                + "\" is deprecated, please use 'spec.ingressClassName' instead")
+                : List.of();
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
+        Field ingress = Field.of(object);
+        for (Field address : ingress.get("status", "loadBalancer", "ingress").items()) {
+            address.get("ip").checkIfSet(IpFields::address);
+            address.get("hostname").checkIfSet(NameValidation::dnsSubdomain);
+            rejectAddress(address.get("hostname"));
+        }
+        return ingress.causes();
+    }
+
+    private static void rejectAddress(Field host) {
+        host.invalidIf(IpAddress.isValid(host.text()), "must be a DNS name, not an IP address");
+    }
+
+    private List<Cause> validateSpec(ObjectNode ingress) {
         var errors = new FieldErrors();
         JsonNode spec = ingress.path("spec");
         if (spec.path("rules").isEmpty() && !spec.has("defaultBackend")) {
@@ -53,7 +101,7 @@ public final class IngressStrategy extends SpecStatusStrategy {
 
     @Override
     public List<Cause> validateUpdate(ObjectNode ingress, ObjectNode old) {
-        return validateCreate(ingress);
+        return validateSpec(ingress);
     }
 
     private static void validateTls(ObjectNode tls, String path, FieldErrors errors) {
@@ -68,11 +116,12 @@ public final class IngressStrategy extends SpecStatusStrategy {
         }
     }
 
-    private static void validateRule(ObjectNode rule, String path, FieldErrors errors) {
+    private void validateRule(ObjectNode rule, String path, FieldErrors errors) {
         String host = rule.path("host").asString("");
         if (!host.isEmpty()) {
             errors.invalid(path + ".host", host, DomainNameValidation.host(host));
         }
+        rejectAddress(new Field(rule, path, errors).get("host"));
         if (!rule.has("http")) {
             return;
         }
@@ -85,10 +134,10 @@ public final class IngressStrategy extends SpecStatusStrategy {
         }
     }
 
-    private static void validatePath(ObjectNode entry, String place, FieldErrors errors) {
+    private void validatePath(ObjectNode entry, String place, FieldErrors errors) {
         String type = entry.path("pathType").asString("");
         String path = entry.path("path").asString("");
-        if (!entry.has("pathType")) {
+        if (!entry.hasNonNull("pathType")) {
             errors.required(place + ".pathType", "pathType must be specified");
             return;
         } else if (!PATH_TYPES.contains(type)) {
@@ -104,11 +153,16 @@ public final class IngressStrategy extends SpecStatusStrategy {
                     errors.invalid(place + ".path", path, "must not contain '" + sequence + "'");
                 }
             }
+            Stream.of("/..", "/.")
+                    .filter(path::endsWith)
+                    .forEach(suffix ->
+                            errors.invalid(
+                                    place + ".path", path, "cannot end with '" + suffix + "'"));
         }
         validateBackend(entry.path("backend"), place + ".backend", errors);
     }
 
-    private static void validateBackend(JsonNode backend, String path, FieldErrors errors) {
+    private void validateBackend(JsonNode backend, String path, FieldErrors errors) {
         if (backend.has("service") == backend.has("resource")) {
             if (backend.has("service")) {
                 errors.invalid(path, "", "cannot set both resource and service backends");
@@ -124,7 +178,12 @@ public final class IngressStrategy extends SpecStatusStrategy {
         }
         JsonNode service = backend.path("service");
         String name = service.path("name").asString("");
-        errors.requireValidName(path + ".service.name", name, NameValidation::dns1035Label);
+        errors.requireValidName(
+                path + ".service.name",
+                name,
+                release.enables(FeatureGate.RELAXED_SERVICE_NAME_VALIDATION)
+                        ? NameValidation::dnsLabel
+                        : NameValidation::dns1035Label);
         validatePort(service.path("port"), path, errors);
     }
 

@@ -1,12 +1,11 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +19,7 @@ public final class IpAddressStrategy implements KindStrategy {
 
     @Override
     public List<String> validateName(String name) {
-        return IpAddress.isValid(name) ? List.of() : List.of(IpValidation.INVALID_MESSAGE);
+        return IpFields.canonicalAddress(name);
     }
 
     @Override

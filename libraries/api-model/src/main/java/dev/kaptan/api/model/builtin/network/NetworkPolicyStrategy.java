@@ -1,22 +1,32 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpPrefix;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for NetworkPolicies, based on upstream's registry/networking/networkpolicy. */
 public final class NetworkPolicyStrategy extends GenerationStrategy {
+    private final KubernetesRelease release;
+
+    public NetworkPolicyStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     private static final List<String> TYPES = List.of("Egress", "Ingress");
 
@@ -61,8 +71,7 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
         return validateCreate(policy);
     }
 
-    private static void validateRules(
-            JsonNode spec, String direction, String peers, FieldErrors errors) {
+    private void validateRules(JsonNode spec, String direction, String peers, FieldErrors errors) {
         List<ObjectNode> rules = Json.objectsAt(spec, direction);
         for (int i = 0; i < rules.size(); i++) {
             String path = "spec.%s[%d]".formatted(direction, i);
@@ -104,29 +113,35 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
         }
     }
 
-    private static void validateIpBlock(JsonNode block, String path, FieldErrors errors) {
-        String text = block.path("cidr").asString("");
-        IpPrefix range = IpPrefix.parseLenient(text);
-        if (text.isEmpty()) {
-            errors.required(path + ".cidr");
-        } else if (range == null) {
-            errors.invalid(path + ".cidr", text, IpValidation.INVALID_CIDR_MESSAGE);
-        }
-        for (int i = 0; range != null && i < block.path("except").size(); i++) {
-            String exception = block.path("except").get(i).asString("");
-            IpPrefix hole = IpPrefix.parseLenient(exception);
-            if (hole == null || !range.strictlyContains(hole)) {
-                errors.invalid(
-                        path + ".except[" + i + "]",
-                        exception,
-                        hole == null
-                                ? IpValidation.INVALID_CIDR_MESSAGE
-                                : "must be a strict subset of `cidr`");
-            }
+    private void validateIpBlock(JsonNode value, String path, FieldErrors errors) {
+        var block = new Field(value, path, errors);
+        block.get("cidr").checkRequired(text -> IpFields.cidr(text, release));
+        IpPrefix range = IpPrefix.parseLenient(block.get("cidr").text());
+        for (Field exception : block.get("except").items()) {
+            exception.check(text -> IpFields.cidr(text, release));
+            IpPrefix hole = IpPrefix.parseLenient(exception.text());
+            exception.invalidIf(
+                    range != null && hole != null && !range.strictlyContains(hole),
+                    "must be a strict subset of `cidr`");
         }
     }
 
-    private static void validatePeer(ObjectNode peer, String path, FieldErrors errors) {
+    @Override
+    public List<String> warnings(ObjectNode policy, @Nullable ObjectNode old) {
+        Field spec = Field.of(policy).get("spec");
+        return Stream.concat(
+                        spec.get("ingress").items().stream().map(rule -> rule.get("from")),
+                        spec.get("egress").items().stream().map(rule -> rule.get("to")))
+                .flatMap(peers -> peers.items().stream())
+                .map(peer -> peer.get("ipBlock"))
+                .flatMap(block ->
+                        Stream.concat(
+                                Stream.of(block.get("cidr")), block.get("except").items().stream()))
+                .flatMap(IpFields::cidrWarnings)
+                .toList();
+    }
+
+    private void validatePeer(ObjectNode peer, String path, FieldErrors errors) {
         boolean selects = peer.has("podSelector") || peer.has("namespaceSelector");
         if (peer.has("ipBlock")) {
             if (selects) {

@@ -1,11 +1,11 @@
 package dev.kaptan.api.model.builtin.network;
 
-import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.SpecStatusStrategy;
+import dev.kaptan.api.model.kind.KindStrategySupport;
+import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * The strategy for ServiceCIDRs (KEP-1880), based on upstream's registry/networking/servicecidr.
  */
-public final class ServiceCidrStrategy extends SpecStatusStrategy {
+public final class ServiceCidrStrategy extends StatusStrategy {
 
     private static final String PATH = "spec.cidrs";
 
@@ -51,13 +51,7 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
     }
 
     private static String cidrError(String cidr) {
-        IpPrefix range = IpPrefix.parseOrNull(cidr);
-        if (range == null) {
-            return IpValidation.INVALID_CIDR_MESSAGE;
-        }
-        return range.equals(range.masked())
-                ? ""
-                : "must not have bits set beyond the prefix length";
+        return String.join(", ", IpFields.canonicalCidr(cidr));
     }
 
     /** A ServiceCIDR may become dual-stack, but its existing CIDRs are immutable. */
@@ -73,5 +67,11 @@ public final class ServiceCidrStrategy extends SpecStatusStrategy {
             }
         }
         return errors.causes();
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
     }
 }

@@ -21,7 +21,7 @@ final class ContainerEnvValidation {
         }
         List<ObjectNode> sources = Json.objectsAt(container, "envFrom");
         for (int i = 0; i < sources.size(); i++) {
-            validateEnvFrom(sources.get(i), path + ".envFrom[" + i + "]", errors);
+            validateEnvFrom(sources.get(i), path + ".envFrom", i, errors);
         }
     }
 
@@ -73,7 +73,9 @@ final class ContainerEnvValidation {
         errors.requireValidName(path + ".name", name, NameValidation::dnsSubdomain);
     }
 
-    private static void validateEnvFrom(ObjectNode source, String path, FieldErrors errors) {
+    private static void validateEnvFrom(
+            ObjectNode source, String list, int index, FieldErrors errors) {
+        String path = list + "[" + index + "]";
         String prefix = source.path("prefix").asString("");
         if (!prefix.isEmpty()) {
             errors.invalid(path + ".prefix", prefix, NameValidation.environmentVariable(prefix));
@@ -81,9 +83,9 @@ final class ContainerEnvValidation {
         boolean map = source.path("configMapRef").isObject();
         boolean secret = source.path("secretRef").isObject();
         if (!map && !secret) {
-            errors.invalid(path, "", "must specify one of: `configMapRef` or `secretRef`");
+            errors.invalid(list, "", "must specify one of: `configMapRef` or `secretRef`");
         } else if (map && secret) {
-            errors.invalid(path, "", "may not have more than one field specified at a time");
+            errors.invalid(list, "", "may not have more than one field specified at a time");
         } else {
             String reference = map ? "configMapRef" : "secretRef";
             validateReferenceName(source.path(reference), path + "." + reference, errors);

@@ -65,9 +65,9 @@ final class ContainerPortValidation {
         }
         if (hostNetwork && hostPort != 0 && hostPort != containerPort) {
             errors.invalid(
-                    path + ".containerPort",
-                    containerPort,
-                    "must match `hostPort` when `hostNetwork` is true");
+                    path + ".hostPort",
+                    hostPort,
+                    "must match `containerPort` when `hostNetwork` is true");
         }
     }
 

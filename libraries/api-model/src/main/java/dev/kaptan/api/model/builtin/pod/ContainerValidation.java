@@ -1,14 +1,14 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Validates one container as upstream does. */
@@ -28,17 +28,28 @@ final class ContainerValidation {
      * Validates the container, and adds its name to {@code names}.
      *
      * @param names the names of the Pod's preceding containers
-     * @param volumes the names of the Pod's volumes
+     * @param volumes the Pod's volumes by name
      */
-    void validate(Set<String> names, Set<String> volumes) {
+    void validate(Set<String> names, Map<String, JsonNode> volumes, String podRestartPolicy) {
+        var field = new Field(container, path, errors);
         validateName(names);
         validateImage();
         ContainerEnvValidation.validate(container, path, errors);
-        ResourceRequirementsValidation.validate(
-                container.path("resources"), path + ".resources", errors);
-        validateMounts(volumes);
-        validateSecurityContext();
+        VolumeMountValidation.validate(field, volumes);
+        validateResizePolicy(field.get("resizePolicy"), podRestartPolicy);
         ContainerRestartRules.validate(container, path, errors);
+    }
+
+    private static void validateResizePolicy(Field policies, String podRestartPolicy) {
+        policies.requireUnique(policy -> policy.get("resourceName").reportedAt(policy.path()));
+        for (Field policy : policies.items()) {
+            policy.get("resourceName").reportedAt(policies.path()).requireOneOf("cpu", "memory");
+            Field restart = policy.get("restartPolicy").reportedAt(policies.path());
+            restart.requireOneOf("NotRequired", "RestartContainer");
+            restart.invalidIf(
+                    podRestartPolicy.equals("Never") && !restart.is("NotRequired"),
+                    "must be 'NotRequired' when `restartPolicy` is 'Never'");
+        }
     }
 
     private void validateName(Set<String> names) {
@@ -59,55 +70,6 @@ final class ContainerValidation {
         }
     }
 
-    private void validateMounts(Set<String> volumes) {
-        Set<String> paths = new HashSet<>();
-        List<ObjectNode> mounts = Json.objectsAt(container, "volumeMounts");
-        for (int i = 0; i < mounts.size(); i++) {
-            validateMount(mounts.get(i), path + ".volumeMounts[" + i + "]", volumes, paths);
-        }
-    }
-
-    private void validateMount(
-            ObjectNode mount, String place, Set<String> volumes, Set<String> paths) {
-        String name = mount.path("name").asString("");
-        String mountPath = mount.path("mountPath").asString("");
-        if (name.isEmpty()) {
-            errors.required(place + ".name");
-        }
-        if (!volumes.contains(name)) {
-            errors.notFound(place + ".name", name);
-        }
-        if (mountPath.isEmpty()) {
-            errors.required(place + ".mountPath");
-        } else if (!paths.add(mountPath)) {
-            errors.invalid(place + ".mountPath", mountPath, "must be unique");
-        }
-        String subPath = mount.path("subPath").asString("");
-        String expression = mount.path("subPathExpr").asString("");
-        if (!subPath.isEmpty() && !expression.isEmpty()) {
-            errors.invalid(
-                    place + ".subPathExpr",
-                    expression,
-                    "subPathExpr and subPath are mutually exclusive");
-        }
-        PodVolumeValidation.validateRelativePath(subPath, place + ".subPath", errors);
-        PodVolumeValidation.validateRelativePath(expression, place + ".subPathExpr", errors);
-    }
-
-    private void validateSecurityContext() {
-        JsonNode context = container.path("securityContext");
-        SecurityContextValidation.validate(context, path + ".securityContext", errors);
-        boolean escalationDenied =
-                context.has("allowPrivilegeEscalation")
-                        && !context.path("allowPrivilegeEscalation").asBoolean(true);
-        if (escalationDenied && context.path("privileged").asBoolean(false)) {
-            errors.invalidValue(
-                    path + ".securityContext",
-                    context,
-                    "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
-        }
-    }
-
     /** Applies the rules that depend on whether this is a regular, init or ephemeral container. */
     void validateForContainerType(String list) {
         boolean sidecar = container.path("restartPolicy").asString("").equals("Always");
@@ -120,6 +82,7 @@ final class ContainerValidation {
                 }
             }
             case "ephemeralContainers" -> {
+                validateEphemeralMounts();
                 if (!container.path("resources").isEmpty()) {
                     errors.forbidden(
                             path + ".resources", "cannot be set for an Ephemeral Container");
@@ -145,5 +108,12 @@ final class ContainerValidation {
         fields.stream()
                 .filter(container::has)
                 .forEach(field -> errors.forbidden(path + "." + field, why));
+    }
+
+    private void validateEphemeralMounts() {
+        for (Field mount : new Field(container, path, errors).get("volumeMounts").items()) {
+            mount.get("subPath").forbidIfSet("cannot be set for an Ephemeral Container");
+            mount.get("subPathExpr").forbidIfSet("cannot be set for an Ephemeral Container");
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.kaptan.api.model.status.FieldErrors;
 import tools.jackson.databind.JsonNode;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,12 +66,26 @@ final class DownwardApiValidation {
      */
     static void validateFieldRef(
             JsonNode reference, Set<String> allowed, String path, FieldErrors errors) {
-        String name = reference.path("fieldPath").asString("");
+        String name =
+                reference
+                        .path("fieldPath")
+                        .asString("")
+                        .replaceFirst("^spec\\.host$", "spec.nodeName");
+        String version = reference.path("apiVersion").asString("v1");
         Matcher entry = SUBSCRIPTED.matcher(name);
         if (name.isEmpty()) {
             errors.required(path + ".fieldPath");
+        } else if (!version.equals("v1")) {
+            errors.invalid(
+                    path + ".fieldPath",
+                    name,
+                    "error converting fieldPath: unsupported pod version: " + version);
         } else if (entry.matches()) {
-            errors.invalid(path, entry.group(1), NameValidation.qualifiedName(entry.group(1)));
+            String key =
+                    name.startsWith("metadata.annotations")
+                            ? entry.group(1).toLowerCase(Locale.ROOT)
+                            : entry.group(1);
+            errors.invalid(path, entry.group(1), NameValidation.qualifiedName(key));
         } else if (!allowed.contains(name)) {
             boolean known =
                     ENV_FIELDS.contains(name)

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +33,17 @@ public final class NodeSelectorValidation {
     }
 
     static void validateTerm(JsonNode term, String path, FieldErrors errors) {
+        validatePreference(term, path, errors);
+        new Field(term, path, errors)
+                .get("matchExpressions")
+                .items()
+                .forEach(expression ->
+                        LabelSelectorValidation.validateValues(
+                                expression.value(), expression.path(), errors));
+    }
+
+    /** Validates a preferred term, whose values get only a warning if they are not label values. */
+    static void validatePreference(JsonNode term, String path, FieldErrors errors) {
         List<ObjectNode> expressions = Json.objectsAt(term, "matchExpressions");
         for (int i = 0; i < expressions.size(); i++) {
             validateExpression(expressions.get(i), path + ".matchExpressions[" + i + "]", errors);
@@ -56,7 +68,7 @@ public final class NodeSelectorValidation {
             }
             default -> errors.invalid(path + ".operator", operator, INVALID_OPERATOR);
         }
-        LabelSelectorValidation.validateValues(expression, path, errors);
+
         String key = expression.path("key").asString("");
         errors.invalid(path + ".key", key, NameValidation.qualifiedName(key));
     }

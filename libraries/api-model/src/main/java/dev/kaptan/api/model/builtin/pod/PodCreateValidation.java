@@ -1,46 +1,67 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Validates new Pods as upstream does. */
 final class PodCreateValidation {
-
     private PodCreateValidation() {}
 
-    static List<Cause> validateCreate(ObjectNode pod) {
-        var errors = new FieldErrors();
-        PodSpecValidation.validate(pod.path("spec"), "spec", errors);
-        validateImages(pod, errors);
-        if (!Json.at(pod, "spec", "ephemeralContainers").isEmpty()) {
-            errors.forbidden("spec.ephemeralContainers", "cannot be set on create");
+    static List<Cause> validateCreate(ObjectNode object) {
+        Field pod = Field.of(object);
+        Field spec = pod.get("spec");
+        validateAnyWrite(pod);
+        spec.get("ephemeralContainers").forbidIfSet("cannot be set on create");
+        if (spec.get("schedulingGates").isSet()) {
+            spec.get("nodeName")
+                    .forbidIfSet("cannot be set until all schedulingGates have been cleared");
         }
-        boolean gated = !Json.at(pod, "spec", "schedulingGates").isEmpty();
-        if (gated && !Json.text(pod, "spec", "nodeName").isEmpty()) {
-            errors.forbidden(
-                    "spec.nodeName", "cannot be set until all schedulingGates have been cleared");
-        }
-        return errors.causes();
+        PodAnnotations.validateAgainstFields(pod.get("metadata", "annotations"), spec);
+        return pod.causes();
     }
 
-    /** Rejects image names with surrounding whitespace, which only Pod templates may have. */
-    private static void validateImages(ObjectNode pod, FieldErrors errors) {
-        for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> containers = Json.objectsAt(pod, "spec", list);
-            for (int i = 0; i < containers.size(); i++) {
-                String image = containers.get(i).path("image").asString("");
-                if (!image.strip().equals(image)) {
-                    errors.invalid(
-                            "spec.%s[%d].image".formatted(list, i),
-                            image,
-                            "must not have leading or trailing whitespace");
-                }
+    /** Applies the rules of Pod templates, and those that only Pods must meet. */
+    static void validateAnyWrite(Field pod) {
+        Field spec = pod.get("spec");
+        PodAnnotations.validate(pod.get("metadata", "annotations"), spec);
+        PodSpecValidation.validate(spec.value(), spec.path(), pod.errors());
+        for (Field container : Containers.of(spec)) {
+            Field image = container.get("image");
+            image.invalidIf(
+                    !image.is(image.text().strip()),
+                    "must not have leading or trailing whitespace");
+        }
+        validateVolumes(spec.get("volumes").items(), pod.get("metadata", "name").text());
+    }
+
+    private static void validateVolumes(List<Field> volumes, String podName) {
+        Set<String> ephemeralClaims =
+                volumes.stream()
+                        .filter(volume -> volume.get("ephemeral").isSet())
+                        .map(volume -> podName + "-" + volume.get("name").text())
+                        .collect(Collectors.toSet());
+        for (Field volume : volumes) {
+            if (volume.get("image").isSet()) {
+                volume.get("image", "reference").require();
             }
+            if (volume.get("ephemeral").isSet() && !podName.isEmpty()) {
+                String claim = podName + "-" + volume.get("name").text();
+                NameValidation.dnsSubdomain(claim)
+                        .forEach(message ->
+                                volume.get("name")
+                                        .invalid("PVC name \"" + claim + "\": " + message));
+            }
+            Field claim = volume.get("persistentVolumeClaim", "claimName");
+            claim.invalidIf(
+                    ephemeralClaims.contains(claim.text()),
+                    "must not reference a PVC that gets created for an ephemeral volume");
         }
     }
 }

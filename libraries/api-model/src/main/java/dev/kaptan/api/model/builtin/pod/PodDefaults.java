@@ -7,9 +7,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Applies the Pod spec defaults that depend on other fields. All methods modify their argument. */
 public final class PodDefaults {
+    private static final String PATH_COMPONENT = "[a-z0-9]++(?:(?:[._]|__|-++)[a-z0-9]++)*+";
+    private static final Pattern LATEST_IMAGE =
+            Pattern.compile(
+                    "(?<name>(?:(?:[a-zA-Z0-9][-.a-zA-Z0-9]*+|\\[[0-9a-fA-F:]++])(?::[0-9]++)?/)?%s(?:/%s)*+)(?::latest(?:@[\\w+.-]++:[0-9a-f]{32,}+)?)?"
+                            .formatted(PATH_COMPONENT, PATH_COMPONENT));
+    private static final int MAX_IMAGE_NAME_LENGTH = 255;
+    private static final int MAX_IMAGE_LENGTH = 512;
 
     private static final List<String> CONTAINER_LISTS =
             List.of("initContainers", "containers", "ephemeralContainers");
@@ -18,12 +26,26 @@ public final class PodDefaults {
 
     /** Applies the defaults shared by Pods and Pod templates. */
     public static void applyToTemplate(ObjectNode spec) {
+        applyShared(spec);
+        dropEmptyOverhead(spec);
+    }
+
+    static void dropEmptyOverhead(JsonNode spec) {
+        if (spec instanceof ObjectNode object && spec.path("overhead").isEmpty()) {
+            object.remove("overhead");
+        }
+    }
+
+    private static void applyShared(ObjectNode spec) {
         for (String list : CONTAINER_LISTS) {
-            Json.objectsAt(spec, list).forEach(PodDefaults::defaultImagePullPolicy);
+            Json.objectsAt(spec, list)
+                    .forEach(container -> defaultPullPolicy(container, "image", "imagePullPolicy"));
         }
         for (ObjectNode volume : Json.objectsAt(spec, "volumes")) {
             if (volume.size() == 1 && volume.has("name")) {
                 volume.putObject("emptyDir");
+            } else if (volume.get("image") instanceof ObjectNode image) {
+                defaultPullPolicy(image, "reference", "pullPolicy");
             }
         }
         syncServiceAccountFields(spec);
@@ -31,12 +53,12 @@ public final class PodDefaults {
 
     /** Applies the template defaults and those that are specific to Pods. */
     static void applyToPod(ObjectNode spec) {
-        applyToTemplate(spec);
+        applyShared(spec);
         if (!spec.has("enableServiceLinks")) {
             spec.put("enableServiceLinks", true);
         }
         boolean hostNetwork = spec.path("hostNetwork").asBoolean(false);
-        for (String list : CONTAINER_LISTS) {
+        for (String list : List.of("initContainers", "containers")) {
             for (ObjectNode container : Json.objectsAt(spec, list)) {
                 requestsFromLimits(container);
                 if (hostNetwork) {
@@ -44,24 +66,30 @@ public final class PodDefaults {
                 }
             }
         }
+        PodLevelResources.applyDefaults(spec);
     }
 
-    private static void defaultImagePullPolicy(ObjectNode container) {
-        if (!container.has("imagePullPolicy")) {
-            boolean latest = tag(container.path("image").asString("")).equals("latest");
-            container.put("imagePullPolicy", latest ? "Always" : "IfNotPresent");
+    private static void defaultPullPolicy(ObjectNode owner, String imageField, String policyField) {
+        if (!owner.has(policyField)) {
+            owner.put(
+                    policyField,
+                    isLatest(Json.text(owner, imageField)) ? "Always" : "IfNotPresent");
         }
     }
 
-    /** Returns an image's tag, or {@code latest} if it has neither a tag nor a digest. */
-    private static String tag(String image) {
-        int digest = image.indexOf('@');
-        String name = digest < 0 ? image : image.substring(0, digest);
-        int colon = name.indexOf(':', name.lastIndexOf('/') + 1);
-        if (colon >= 0) {
-            return name.substring(colon + 1);
+    /**
+     * Returns whether an image reference is well-formed, and has the tag {@code latest} or neither
+     * a tag nor a digest.
+     */
+    private static boolean isLatest(String image) {
+        var reference = LATEST_IMAGE.matcher(image);
+        if (image.length() > MAX_IMAGE_LENGTH
+                || image.matches("[0-9a-f]{64}")
+                || !reference.matches()) {
+            return false;
         }
-        return digest < 0 ? "latest" : "";
+        String name = reference.group("name");
+        return (name.contains("/") ? name : "library/" + name).length() <= MAX_IMAGE_NAME_LENGTH;
     }
 
     /** Keeps {@code serviceAccountName} and the deprecated {@code serviceAccount} equal. */

@@ -1,11 +1,10 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.builtin.service.IpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.DomainNameValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -85,8 +84,6 @@ final class PodDnsValidation {
     }
 
     private static void validateAddress(String address, String path, FieldErrors errors) {
-        if (!IpAddress.isValid(address)) {
-            errors.invalid(path, address, IpValidation.INVALID_MESSAGE);
-        }
+        errors.invalid(path, address, IpFields.address(address));
     }
 }

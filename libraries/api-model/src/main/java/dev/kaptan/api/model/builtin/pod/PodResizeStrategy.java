@@ -1,84 +1,98 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.quota.PodQos;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
-import java.util.TreeSet;
 
 /**
  * The strategy for {@code pods/resize} (KEP-1287), which changes the CPU, memory and resize policy
  * of running containers.
  */
-final class PodResizeStrategy implements SubresourceStrategy {
-
+record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrategy {
     private static final List<String> LISTS = List.of("containers", "initContainers");
     private static final List<String> RESIZED = List.of("resources", "resizePolicy");
     private static final List<String> MUTABLE = List.of("cpu", "memory");
 
+    /** A request with other containers is left as it is, for validation to reject. */
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
-        ObjectNode desired = pod.deepCopy();
+        if (LISTS.stream().anyMatch(list -> !names(pod, list).equals(names(old, list)))) {
+            return;
+        }
+        ObjectNode desired = Json.ensureObject(pod, "spec");
         PodSubresourceStrategies.resetToOld(pod, old);
         for (String list : LISTS) {
-            for (ObjectNode container : Json.objectsAt(pod, "spec", list)) {
-                if (list.equals("containers") || isSidecar(container)) {
-                    resize(container, Json.objectsAt(desired, "spec", list));
+            List<ObjectNode> containers = Json.objectsAt(pod, "spec", list);
+            for (int i = 0; i < containers.size(); i++) {
+                for (String field : RESIZED) {
+                    KindStrategySupport.restoreField(
+                            containers.get(i), (ObjectNode) desired.get(list).get(i), field);
                 }
             }
+        }
+        if (resizesPods()) {
+            KindStrategySupport.restoreField(Json.ensureObject(pod, "spec"), desired, "resources");
         }
         KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
 
-    private static boolean isSidecar(ObjectNode container) {
-        return Json.text(container, "restartPolicy").equals("Always");
+    private boolean resizesPods() {
+        return release.enables(FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING);
     }
 
-    private static void resize(ObjectNode container, List<ObjectNode> desired) {
-        desired.stream()
-                .filter(each -> each.path("name").equals(container.path("name")))
-                .findFirst()
-                .ifPresent(each ->
-                        RESIZED.forEach(
-                                field -> KindStrategySupport.restoreField(container, each, field)));
+    private static List<String> names(ObjectNode pod, String list) {
+        return Json.objectsAt(pod, "spec", list).stream()
+                .map(container -> Json.text(container, "name"))
+                .toList();
     }
 
     @Override
     public List<Cause> validate(ObjectNode pod, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(PodSubresourceStrategies.newErrors(pod, old));
-        if (!errors.causes().isEmpty()) {
-            return errors.causes();
+        Field spec = Field.of(pod).get("spec");
+        Field before = Field.of(old).get("spec");
+        String obstacle = obstacle(pod, old);
+        if (!obstacle.isEmpty()) {
+            spec.reportedAt("[]").forbidden(obstacle);
+            return spec.causes();
         }
+        spec.errors().addAll(PodSubresourceStrategies.newErrors(pod, old));
         if (!nodeCanResize(old)) {
-            errors.forbidden("spec", "Pod running on node without support for resize");
+            spec.forbidden("Pod running on node without support for resize");
         }
         if (PodQos.of(pod) != PodQos.of(old)) {
-            errors.invalid(
-                    "spec",
-                    Json.text(old, "status", "qosClass"),
-                    "Pod QOS Class may not change as a result of resizing");
+            spec.errors()
+                    .invalid(
+                            "spec",
+                            Json.text(old, "status", "qosClass"),
+                            "Pod QOS Class may not change as a result of resizing");
         }
-        for (String list : LISTS) {
-            List<ObjectNode> containers = Json.objectsAt(pod, "spec", list);
-            List<ObjectNode> before = Json.objectsAt(old, "spec", list);
-            for (int i = 0; i < containers.size(); i++) {
-                String path = "spec.%s[%d].resources".formatted(list, i);
-                compare(
-                        containers.get(i).path("resources"),
-                        before.get(i).path("resources"),
-                        path,
-                        errors);
-            }
+        LISTS.forEach(list -> compareContainers(spec.get(list), before.get(list)));
+        compare(spec.get("resources"), before.get("resources"));
+        return spec.causes();
+    }
+
+    /** Returns why the Pod cannot be resized at all, or an empty string. */
+    private String obstacle(ObjectNode pod, ObjectNode old) {
+        if (!resizesPods()
+                && (PodLevelResources.isUsed(old.path("spec"))
+                        || PodLevelResources.isUsed(pod.path("spec")))) {
+            return "pods with pod-level resources cannot be resized";
         }
-        return errors.causes();
+        if (Json.at(old, "metadata", "annotations").has(PodAnnotations.MIRROR)) {
+            return "static pods cannot be resized";
+        }
+        return Containers.isWindows(Field.of(old).get("spec"))
+                ? "windows pods cannot be resized"
+                : "";
     }
 
     /**
@@ -93,26 +107,49 @@ final class PodResizeStrategy implements SubresourceStrategy {
                 .orElse(true);
     }
 
-    private static void compare(JsonNode now, JsonNode before, String path, FieldErrors errors) {
-        for (String part : List.of("limits", "requests")) {
-            var names = new TreeSet<>(before.path(part).propertyNames());
-            names.addAll(now.path(part).propertyNames());
-            for (String name : names) {
-                JsonNode value = now.path(part).path(name);
-                JsonNode earlier = before.path(part).path(name);
-                if (SemanticEquality.isEqual(value, earlier)) {
-                    continue;
-                }
-                if (!MUTABLE.contains(name)) {
-                    errors.forbidden("spec", "only cpu and memory resources are mutable");
-                } else if (value.isMissingNode()) {
-                    errors.forbidden(
-                            path + "." + part, "resource %s cannot be removed".formatted(part));
-                }
+    private void compareContainers(Field containers, Field before) {
+        if (containers.value().size() != before.value().size()) {
+            containers.forbidden("containers may not be added or removed on resize");
+            return;
+        }
+        for (int i = 0; i < before.value().size(); i++) {
+            Field container = containers.item(i);
+            if (container.get("name").differsFrom(before.item(i).get("name"))) {
+                container
+                        .get("name")
+                        .forbidden("containers may not be renamed or reordered on resize");
+            } else if (isResizable(container)) {
+                compare(container.get("resources"), before.item(i).get("resources"));
+            } else if (container.differsFrom(before.item(i))) {
+                container
+                        .reportedAt("spec")
+                        .forbidden("resources for non-sidecar init containers are immutable");
             }
         }
-        if (!SemanticEquality.isEqual(now.path("claims"), before.path("claims"))) {
-            errors.forbidden("spec", "only cpu and memory resources are mutable");
+    }
+
+    private boolean isResizable(Field container) {
+        return container.path().startsWith("spec.containers")
+                || container.get("restartPolicy").is("Always")
+                || release.enables(FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS);
+    }
+
+    private static void compare(Field resources, Field before) {
+        boolean othersChanged = resources.get("claims").differsFrom(before.get("claims"));
+        for (String part : List.of("limits", "requests")) {
+            Field amounts = resources.get(part);
+            if (!amounts.keys().containsAll(before.get(part).keys())) {
+                amounts.forbidden("resource %s cannot be removed".formatted(part));
+            }
+            othersChanged |=
+                    amounts.keys().stream()
+                            .anyMatch(name ->
+                                    !MUTABLE.contains(name)
+                                            && amounts.key(name)
+                                                    .differsFrom(before.get(part).key(name)));
+        }
+        if (othersChanged) {
+            resources.reportedAt("spec").forbidden("only cpu and memory resources are mutable");
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,6 +28,7 @@ final class PodSchedulingValidation {
                 path + ".topologySpreadConstraints",
                 errors);
         validateSchedulingGates(spec, path + ".schedulingGates", errors);
+        MatchLabelKeys.terms(new Field(spec, path, errors)).forEach(MatchLabelKeys::validate);
         validateNodeAffinity(
                 Json.at(spec, "affinity", "nodeAffinity"), path + ".affinity.nodeAffinity", errors);
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
@@ -35,7 +37,7 @@ final class PodSchedulingValidation {
         }
     }
 
-    private static void validateToleration(ObjectNode toleration, String path, FieldErrors errors) {
+    static void validateToleration(ObjectNode toleration, String path, FieldErrors errors) {
         String key = toleration.path("key").asString("");
         String operator = toleration.path("operator").asString("");
         if (!key.isEmpty()) {
@@ -73,7 +75,7 @@ final class PodSchedulingValidation {
             errors.required(path + ".topologyKey", "can not be empty");
         }
         validateMinDomains(constraint, path + ".minDomains", errors);
-        validateMatchLabelKeys(constraint, path + ".matchLabelKeys", errors);
+
         if (constraint.path("whenUnsatisfiable").asString("").isEmpty()) {
             errors.notSupported(
                     path + ".whenUnsatisfiable", "", List.of("DoNotSchedule", "ScheduleAnyway"));
@@ -96,19 +98,6 @@ final class PodSchedulingValidation {
                     path,
                     fewest,
                     "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + otherwise);
-        }
-    }
-
-    private static void validateMatchLabelKeys(
-            ObjectNode constraint, String path, FieldErrors errors) {
-        JsonNode keys = constraint.path("matchLabelKeys");
-        if (!keys.isEmpty() && !constraint.has("labelSelector")) {
-            errors.forbidden(path, "must not be specified when labelSelector is not set");
-            return;
-        }
-        for (int i = 0; i < keys.size(); i++) {
-            String key = keys.get(i).asString("");
-            errors.invalid(path + "[" + i + "]", key, NameValidation.qualifiedName(key));
         }
     }
 
@@ -174,7 +163,7 @@ final class PodSchedulingValidation {
         for (int i = 0; i < preferred.size(); i++) {
             String place = path + ".preferredDuringSchedulingIgnoredDuringExecution[" + i + "]";
             validateWeight(preferred.get(i), place, errors);
-            NodeSelectorValidation.validateTerm(
+            NodeSelectorValidation.validatePreference(
                     preferred.get(i).path("preference"), place + ".preference", errors);
         }
     }

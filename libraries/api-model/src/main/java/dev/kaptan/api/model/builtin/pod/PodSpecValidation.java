@@ -4,12 +4,14 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Validates the spec of a Pod or Pod template as upstream does. */
@@ -39,18 +41,20 @@ final class PodSpecValidation {
         rules.validateDeadline();
         rules.validateReferences();
         SysctlValidation.validate(spec, path, errors);
-        SecurityContextValidation.validate(
-                spec.path("securityContext"), path + ".securityContext", errors);
+        var field = new Field(spec, path, errors);
+        SecurityContextValidation.validate(field);
+        OperatingSystemValidation.validate(field);
+        ResourceRequirementsValidation.validate(field);
         PodSchedulingValidation.validate(spec, path, errors);
     }
 
-    private void validateContainers(Set<String> volumes) {
+    private void validateContainers(Map<String, JsonNode> volumes) {
         if (spec.path("containers").isEmpty()) {
             errors.required(path + ".containers");
         }
         long grace = spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS);
         boolean hostNetwork = spec.path("hostNetwork").asBoolean(false);
-        Set<String> claimed = VolumeDeviceValidation.claimBackedVolumes(spec);
+
         Set<String> names = new HashSet<>();
         Set<String> hostPorts = new HashSet<>();
         for (String list : LISTS) {
@@ -58,12 +62,18 @@ final class PodSpecValidation {
             for (int i = 0; i < containers.size(); i++) {
                 String place = "%s.%s[%d]".formatted(path, list, i);
                 var rules = new ContainerValidation(containers.get(i), place, errors);
-                rules.validate(names, volumes);
+                rules.validate(names, volumes, Json.text(spec, "restartPolicy"));
                 rules.validateForContainerType(list);
-                VolumeDeviceValidation.validate(containers.get(i), place, volumes, claimed, errors);
+
                 ProbeValidation.validateSleepHooks(containers.get(i), place, grace, errors);
+                // Only regular containers are known to run at the same time.
+                boolean isRegular = list.equals("containers");
                 ContainerPortValidation.validate(
-                        containers.get(i), place + ".ports", hostNetwork, hostPorts, errors);
+                        containers.get(i),
+                        place + ".ports",
+                        hostNetwork && isRegular,
+                        isRegular ? hostPorts : new HashSet<>(),
+                        errors);
             }
         }
         validateTargetContainers();
@@ -93,18 +103,10 @@ final class PodSpecValidation {
         validateSubdomain("runtimeClassName");
         validateDnsLabel("hostname");
         validateDnsLabel("subdomain");
-        String scheduler = spec.path("schedulerName").asString("");
-        errors.invalid(
-                path + ".schedulerName",
-                scheduler,
-                scheduler.isEmpty() ? List.of() : NameValidation.dnsSubdomain(scheduler));
     }
 
     private void validateSubdomain(String field) {
-        String value = spec.path(field).asString("");
-        if (!value.isEmpty()) {
-            errors.invalid(path + "." + field, value, NameValidation.dnsSubdomain(value));
-        }
+        new Field(spec, path, errors).get(field).checkIfSet(NameValidation::dnsSubdomain);
     }
 
     private void validateDnsLabel(String field) {

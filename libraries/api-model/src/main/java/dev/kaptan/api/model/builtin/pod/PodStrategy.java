@@ -4,7 +4,10 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
+import dev.kaptan.api.model.quota.PodQos;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,17 +17,31 @@ import java.util.List;
 
 /** The strategy for Pods, based on upstream's registry/core/pod. */
 public final class PodStrategy implements KindStrategy {
+    private final KubernetesRelease release;
+
+    public PodStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     @Override
     public void applyDefaults(ObjectNode pod) {
         if (pod.get("spec") instanceof ObjectNode spec) {
             PodDefaults.applyToPod(spec);
         }
+        if (Json.at(pod, "metadata").has("uid")) { // Admission rejects it in a new Pod.
+            PodDefaults.dropEmptyOverhead(pod.path("spec"));
+        }
+        if (pod.get("status") instanceof ObjectNode status) {
+            PodStatusRules.applyDefaults(status);
+        }
     }
 
     @Override
     public void prepareForCreate(ObjectNode pod) {
         KindStrategySupport.initGeneration(pod);
+        limitGracePeriod(pod);
+        MatchLabelKeys.mergeIntoSelectors(Field.of(pod));
+        PodAnnotations.copyAppArmorProfiles(Field.of(pod));
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending").put("qosClass", PodQos.of(pod).apiName());
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
@@ -32,6 +49,7 @@ public final class PodStrategy implements KindStrategy {
                     .addObject()
                     .put("type", "PodScheduled")
                     .put("status", "False")
+                    .put("lastTransitionTime", Json.text(pod, "metadata", "creationTimestamp"))
                     .put("reason", "SchedulingGated")
                     .put("message", "Scheduling is blocked due to non-empty scheduling gates");
         }
@@ -39,6 +57,7 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
+        limitGracePeriod(pod);
         KindStrategySupport.restoreField(pod, old, "status");
         KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
@@ -48,15 +67,12 @@ public final class PodStrategy implements KindStrategy {
         KindStrategySupport.restoreField(pod, old, "spec");
         KindStrategySupport.restoreMetadataField(pod, old, "ownerReferences");
         KindStrategySupport.restoreMetadataField(pod, old, "generation");
-        ObjectNode status = Json.ensureObject(pod, "status");
-        if (!status.has("qosClass") && Json.at(old, "status").has("qosClass")) {
-            status.set("qosClass", Json.at(old, "status", "qosClass"));
-        }
+        PodStatusRules.preserve(Json.ensureObject(pod, "status"), old.path("status"));
     }
 
     @Override
     public @Nullable SubresourceStrategy subresourceStrategy(String subresource) {
-        return PodSubresourceStrategies.of(subresource);
+        return PodSubresourceStrategies.of(subresource, release);
     }
 
     @Override
@@ -71,7 +87,12 @@ public final class PodStrategy implements KindStrategy {
 
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode pod, ObjectNode old) {
-        return PodUpdateValidation.validateStatus(pod, old);
+        return PodStatusRules.validate(pod, old);
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode pod) {
+        return PodStatusRules.warnings(pod);
     }
 
     /**
@@ -80,7 +101,7 @@ public final class PodStrategy implements KindStrategy {
      */
     @Override
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
-        return old == null ? PodWarnings.of(pod.path("spec"), "spec") : List.of();
+        return old == null ? PodWarnings.ofPod(pod) : List.of();
     }
 
     @Override
@@ -95,5 +116,11 @@ public final class PodStrategy implements KindStrategy {
                         ? requested
                         : Json.at(pod, "spec", "terminationGracePeriodSeconds").asLong(0);
         return period < 0 ? 1 : period;
+    }
+
+    private static void limitGracePeriod(ObjectNode pod) {
+        if (Json.at(pod, "spec", "terminationGracePeriodSeconds").asLong(0) < 0) {
+            Json.ensureObject(pod, "spec").put("terminationGracePeriodSeconds", 1);
+        }
     }
 }

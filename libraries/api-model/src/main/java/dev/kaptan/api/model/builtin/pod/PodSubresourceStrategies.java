@@ -3,8 +3,9 @@ package dev.kaptan.api.model.builtin.pod;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +18,10 @@ final class PodSubresourceStrategies {
 
     private PodSubresourceStrategies() {}
 
-    static @Nullable SubresourceStrategy of(String subresource) {
+    static @Nullable SubresourceStrategy of(String subresource, KubernetesRelease release) {
         return switch (subresource) {
             case "ephemeralcontainers" -> new EphemeralContainersStrategy();
-            case "resize" -> new PodResizeStrategy();
+            case "resize" -> new PodResizeStrategy(release);
             default -> null;
         };
     }
@@ -35,9 +36,9 @@ final class PodSubresourceStrategies {
     }
 
     private static List<Cause> specErrors(ObjectNode pod) {
-        var errors = new FieldErrors();
-        PodSpecValidation.validate(pod.path("spec"), "spec", errors);
-        return errors.causes();
+        Field field = Field.of(pod);
+        PodCreateValidation.validateAnyWrite(field);
+        return field.causes();
     }
 
     /** Restores the old Pod's metadata, spec and status, keeping the request's resourceVersion. */

@@ -5,6 +5,8 @@ import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -39,5 +41,10 @@ public final class PodTemplateStrategy implements KindStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
         return validateCreate(object);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return PodWarnings.ofTemplate(object, old, "template");
     }
 }

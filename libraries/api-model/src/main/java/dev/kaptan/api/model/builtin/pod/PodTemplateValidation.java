@@ -3,6 +3,7 @@ package dev.kaptan.api.model.builtin.pod;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,11 @@ public final class PodTemplateValidation {
         errors.addAll(
                 ObjectMetaValidation.validateLabels(
                         Json.at(template, "metadata", "labels"), path + ".labels"));
+        var field = new Field(template, path, errors);
+        Field annotations = field.get("metadata", "annotations").reportedAt(path + ".annotations");
+        ObjectMetaValidation.validateAnnotations(annotations);
+        PodAnnotations.validate(annotations, field.get("spec"));
+        PodAnnotations.validateAgainstFields(annotations, field.get("spec"));
         PodSpecValidation.validate(template.path("spec"), path + ".spec", errors);
         if (!template.path("spec").path("ephemeralContainers").isEmpty()) {
             errors.forbidden(

@@ -2,14 +2,15 @@ package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Validates updates of an existing Pod as upstream does. */
@@ -21,16 +22,17 @@ final class PodUpdateValidation {
                 + " (only additions to existing tolerations),`spec.terminationGracePeriodSeconds`"
                 + " (allow it to be set to 1 if it was previously negative)";
 
-    private static final String MIRROR_POD_ANNOTATION = "kubernetes.io/config.mirror";
-
     private PodUpdateValidation() {}
 
     static List<Cause> validate(ObjectNode pod, ObjectNode old) {
-        var errors = new FieldErrors();
-        validateMirrorPodAnnotation(pod, old, errors);
+        Field field = Field.of(pod);
+        FieldErrors errors = field.errors();
+        PodAnnotations.validateUpdate(
+                field.get("metadata", "annotations"), Field.of(old).get("metadata", "annotations"));
+        PodCreateValidation.validateAnyWrite(field);
         ObjectNode spec = Json.ensureObject(pod.deepCopy(), "spec");
         ObjectNode before = Json.ensureObject(old.deepCopy(), "spec");
-        PodSpecValidation.validate(spec, "spec", errors);
+
         for (String list : List.of("containers", "initContainers")) {
             if (spec.path(list).size() != before.path(list).size()) {
                 errors.forbidden("spec." + list, "pod updates may not add or remove containers");
@@ -40,6 +42,10 @@ final class PodUpdateValidation {
         validateDeadline(spec, before, errors);
         validateTolerations(spec, before, errors);
         validateSchedulingGates(spec, before, errors);
+        if (before.has("schedulingGates")) {
+            validateGatedPlacement(new Field(spec, "spec", errors), Field.of(before));
+            revertPlacement(spec, before);
+        }
         revertMutableFields(spec, before);
         if (!SemanticEquality.isEqual(spec, before)) {
             errors.forbidden(
@@ -50,23 +56,6 @@ final class PodUpdateValidation {
                             + "\n");
         }
         return errors.causes();
-    }
-
-    /**
-     * The mirror Pod annotation cannot be added, changed or removed, because nodes do not run
-     * mirror Pods.
-     */
-    private static void validateMirrorPodAnnotation(
-            ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        JsonNode now = Json.at(pod, "metadata", "annotations", MIRROR_POD_ANNOTATION);
-        JsonNode before = Json.at(old, "metadata", "annotations", MIRROR_POD_ANNOTATION);
-        if (!now.equals(before)) {
-            errors.forbidden(
-                    "metadata.annotations[" + MIRROR_POD_ANNOTATION + "]",
-                    before.isMissingNode()
-                            ? "may not add mirror pod annotation"
-                            : "may not remove or update mirror pod annotation");
-        }
     }
 
     private static void validateDeadline(JsonNode spec, JsonNode old, FieldErrors errors) {
@@ -109,14 +98,64 @@ final class PodUpdateValidation {
     }
 
     private static void validateSchedulingGates(JsonNode spec, JsonNode old, FieldErrors errors) {
-        for (ObjectNode gate : Json.objectsAt(spec, "schedulingGates")) {
-            if (!Json.objectsAt(old, "schedulingGates").contains(gate)) {
-                errors.forbidden(
-                        "spec.schedulingGates",
-                        "only deletion is allowed, but found new scheduling gate '%s'"
-                                .formatted(gate.path("name").asString("")));
+        Set<JsonNode> before = Set.copyOf(Json.objectsAt(old, "schedulingGates"));
+        for (Field gate : new Field(spec, "spec", errors).get("schedulingGates").items()) {
+            if (!before.contains(gate.value())) {
+                gate.get("name")
+                        .forbidden(
+                                "only deletion is allowed, but found new scheduling gate '%s'"
+                                        .formatted(gate.get("name").text()));
             }
         }
+    }
+
+    /** The node selector and required node affinity of a gated Pod may be narrowed (KEP-3838). */
+    private static void validateGatedPlacement(Field spec, Field old) {
+        Field selector = spec.get("nodeSelector");
+        selector.invalidIf(
+                old.get("nodeSelector").keys().stream()
+                        .anyMatch(key ->
+                                selector.key(key).differsFrom(old.get("nodeSelector").key(key))),
+                "only additions to spec.nodeSelector are allowed (no mutations or deletions)");
+        String[] path = {
+            "affinity",
+            "nodeAffinity",
+            "requiredDuringSchedulingIgnoredDuringExecution",
+            "nodeSelectorTerms"
+        };
+        Field terms = spec.get(path);
+        JsonNode before = old.get(path).value();
+        if (!before.isEmpty() && before.size() != terms.value().size()) {
+            terms.invalid("no additions/deletions to non-empty NodeSelectorTerms list are allowed");
+            return;
+        }
+        for (int i = 0; i < before.size(); i++) {
+            terms.item(i)
+                    .invalidIf(
+                            !narrows(terms.item(i).value(), before.get(i)),
+                            "only additions are allowed (no mutations or deletions)");
+        }
+    }
+
+    /** An empty term selects no node, so nothing may be added to it. */
+    private static boolean narrows(JsonNode term, JsonNode old) {
+        return old.isEmpty()
+                ? term.isEmpty()
+                : old.propertyStream()
+                        .allMatch(list ->
+                                term.path(list.getKey())
+                                        .valueStream()
+                                        .limit(list.getValue().size())
+                                        .toList()
+                                        .equals(list.getValue().valueStream().toList()));
+    }
+
+    private static void revertPlacement(ObjectNode spec, ObjectNode old) {
+        copy(spec, old, "nodeSelector");
+        copy(
+                Json.ensureObject(spec, "affinity"),
+                Json.ensureObject(old, "affinity"),
+                "nodeAffinity");
     }
 
     /**
@@ -154,46 +193,5 @@ final class PodUpdateValidation {
         old.propertyNames().forEach(names::add);
         names.removeIf(name -> SemanticEquality.isEqual(spec.path(name), old.path(name)));
         return names;
-    }
-
-    static List<Cause> validateStatus(ObjectNode pod, ObjectNode old) {
-        var errors = new FieldErrors();
-        validateMirrorPodAnnotation(pod, old, errors);
-        String nominated = Json.text(pod, "status", "nominatedNodeName");
-        if (!nominated.isEmpty()) {
-            errors.invalid(
-                    "status.nominatedNodeName", nominated, NameValidation.dnsSubdomain(nominated));
-        }
-        String policy = Json.text(old, "spec", "restartPolicy");
-        if (!policy.equals("Always") && !ContainerRestartRules.mayRestartAll(old.path("spec"))) {
-            validateStateTransitions(pod, old, "containerStatuses", "containers", errors);
-            validateStateTransitions(pod, old, "initContainerStatuses", "initContainers", errors);
-        }
-        return errors.causes();
-    }
-
-    /** A terminated container that will not be restarted must stay terminated. */
-    private static void validateStateTransitions(
-            ObjectNode pod, ObjectNode old, String list, String specs, FieldErrors errors) {
-        String policy = Json.text(old, "spec", "restartPolicy");
-        List<ObjectNode> statuses = Json.objectsAt(pod, "status", list);
-        for (ObjectNode before : Json.objectsAt(old, "status", list)) {
-            JsonNode ended = Json.at(before, "state", "terminated");
-            int code = ended.path("exitCode").asInt(0);
-            boolean mayRestart =
-                    Json.objectsAt(old, "spec", specs).stream()
-                            .filter(each -> each.path("name").equals(before.path("name")))
-                            .anyMatch(each ->
-                                    ContainerRestartRules.restartsAfter(each, policy, code));
-            for (int i = 0; ended.isObject() && !mayRestart && i < statuses.size(); i++) {
-                JsonNode now = statuses.get(i);
-                boolean same = now.path("name").equals(before.path("name"));
-                if (same && !Json.at(now, "state", "terminated").isObject()) {
-                    errors.forbidden(
-                            "status." + list + "[" + i + "].state",
-                            "may not be transitioned to non-terminated state");
-                }
-            }
-        }
     }
 }

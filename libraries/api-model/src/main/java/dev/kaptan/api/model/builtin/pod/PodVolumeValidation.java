@@ -1,17 +1,21 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
+import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.names.PathValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -19,21 +23,23 @@ import java.util.function.Function;
 final class PodVolumeValidation {
 
     private static final int MAX_MODE = 0777;
-    private static final int MAX_DRIVER_LENGTH = 63;
+
     private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
 
     private PodVolumeValidation() {}
 
-    /** Validates all volumes and returns their names. */
-    static Set<String> validate(JsonNode spec, String path, FieldErrors errors) {
+    /** Validates all volumes and returns them by name. */
+    static Map<String, JsonNode> validate(JsonNode spec, String path, FieldErrors errors) {
+        var byName = new HashMap<String, JsonNode>();
         Set<String> names = new HashSet<>();
         List<ObjectNode> volumes = Json.objectsAt(spec, "volumes");
         for (int i = 0; i < volumes.size(); i++) {
             String place = path + "[" + i + "]";
             validateName(volumes.get(i).path("name").asString(""), place + ".name", names, errors);
             validateSource(volumes.get(i), place, errors);
+            byName.put(Json.text(volumes.get(i), "name"), volumes.get(i));
         }
-        return names;
+        return byName;
     }
 
     private static void validateName(
@@ -65,7 +71,6 @@ final class PodVolumeValidation {
         JsonNode value = volume.path(source);
         String place = path + "." + source;
         switch (source) {
-            case "hostPath" -> validateHostPath(value, place, errors);
             case "configMap" -> validateReference(value, "name", place, errors);
             case "secret" -> validateReference(value, "secretName", place, errors);
             case "persistentVolumeClaim" -> requireField(value, "claimName", place, errors);
@@ -75,9 +80,13 @@ final class PodVolumeValidation {
                 Json.objectsAt(value, "items")
                         .forEach(file -> DownwardApiValidation.validateFile(file, place, errors));
             }
-            case "csi" ->
-                    validateDriverName(
-                            value.path("driver").asString(""), place + ".driver", errors);
+            case "gcePersistentDisk" ->
+                    VolumeSourceValidation.validate(
+                            source, new Field(value, path + ".persistentDisk", errors), false);
+            case "image" ->
+                    new Field(value, place, errors)
+                            .get("pullPolicy")
+                            .checkOneOf("Always", "IfNotPresent", "Never");
             case "ephemeral" -> validateEphemeral(value, place + ".volumeClaimTemplate", errors);
             case "emptyDir" -> {
                 if (value.path("sizeLimit").asString("").startsWith("-")) {
@@ -86,15 +95,8 @@ final class PodVolumeValidation {
                             "SizeLimit field must be a valid resource quantity");
                 }
             }
-            case "nfs" -> {
-                requireField(value, "server", place, errors);
-                requireField(value, "path", place, errors);
-                String directory = value.path("path").asString("/");
-                if (!directory.isEmpty() && !directory.startsWith("/")) {
-                    errors.invalid(place + ".path", directory, "must be an absolute path");
-                }
-            }
-            default -> {}
+            default ->
+                    VolumeSourceValidation.validate(source, new Field(value, place, errors), false);
         }
     }
 
@@ -105,28 +107,11 @@ final class PodVolumeValidation {
         }
     }
 
-    private static void validateHostPath(JsonNode value, String path, FieldErrors errors) {
-        String directory = value.path("path").asString("");
-        if (directory.isEmpty()) {
-            errors.required(path + ".path");
-        } else if (hasParentSegment(directory)) {
-            errors.invalid(path + ".path", directory, "must not contain '..'");
-        }
-    }
-
     private static void validateReference(
             JsonNode value, String name, String path, FieldErrors errors) {
         requireField(value, name, path, errors);
         validateMode(value, "defaultMode", path, errors);
         validateItems(value.path("items"), path + ".items", errors);
-    }
-
-    private static void validateDriverName(String name, String path, FieldErrors errors) {
-        errors.requireValidName(
-                path, name, text -> NameValidation.dnsSubdomain(text.toLowerCase(Locale.ROOT)));
-        if (name.length() > MAX_DRIVER_LENGTH) {
-            errors.tooLong(path, MAX_DRIVER_LENGTH);
-        }
     }
 
     private static void validateEphemeral(JsonNode volume, String path, FieldErrors errors) {
@@ -135,12 +120,7 @@ final class PodVolumeValidation {
             errors.required(path);
             return;
         }
-        errors.addAll(
-                ObjectMetaValidation.validateLabels(
-                        Json.at(template, "metadata", "labels"), path + ".metadata.labels"));
-        if (!Json.text(template, "metadata", "name").isEmpty()) {
-            errors.forbidden(path + ".metadata.name", "cannot be set");
-        }
+        ObjectMetaValidation.validateTemplate(new Field(template, path, errors).get("metadata"));
         PersistentVolumeClaimValidation.validateSpec(template.path("spec"), path + ".spec", errors);
     }
 
@@ -173,6 +153,11 @@ final class PodVolumeValidation {
             JsonNode token = sources.get(i).path("serviceAccountToken");
             if (token.isObject()) {
                 validateToken(token, place + ".serviceAccountToken", errors);
+                new Field(token.path("path"), path + ".path", errors)
+                        .checkRequired(PathValidation::descending);
+            }
+            if (sources.get(i).size() > 1) {
+                errors.forbidden(place, "may not specify more than 1 volume type per source");
             }
             for (String named : List.of("configMap", "secret")) {
                 JsonNode source = sources.get(i).path(named);
@@ -217,18 +202,11 @@ final class PodVolumeValidation {
                     expiration,
                     "may not specify a duration larger than 2^32 seconds");
         }
-        requireField(token, "path", path, errors);
-        validateRelativePath(token.path("path").asString(""), path + ".path", errors);
     }
 
     /** A path within a volume must be relative and must not escape the volume. */
     static void validateRelativePath(String path, String place, FieldErrors errors) {
-        if (path.startsWith("/")) {
-            errors.invalid(place, path, "must be a relative path");
-        }
-        if (hasParentSegment(path)) {
-            errors.invalid(place, path, "must not contain '..'");
-        }
+        errors.invalid(place, path, PathValidation.descending(path));
     }
 
     /**
@@ -240,9 +218,5 @@ final class PodVolumeValidation {
         if (path.startsWith("..") && !path.startsWith("../")) {
             errors.invalid(place, path, "must not start with '..'");
         }
-    }
-
-    private static boolean hasParentSegment(String path) {
-        return List.of(path.split("/")).contains("..");
     }
 }

@@ -1,68 +1,92 @@
 package dev.kaptan.api.model.builtin.pod;
 
-import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.names.PathValidation;
+import dev.kaptan.api.model.validation.Field;
 
-import tools.jackson.databind.JsonNode;
+import java.util.stream.Stream;
 
-import java.util.List;
-
-/** Validates user IDs, group IDs and seccomp and AppArmor profile names as upstream does. */
+/**
+ * Validates the security contexts of a Pod and its containers, and the host namespaces that it
+ * uses, as upstream does.
+ */
 final class SecurityContextValidation {
     private static final int MAX_PROFILE_LENGTH = 4095;
-    private static final String LOCALHOST = "Localhost";
 
     private SecurityContextValidation() {}
 
-    /** Validates the {@code securityContext} of a Pod or a container. */
-    static void validate(JsonNode context, String path, FieldErrors errors) {
-        for (String id : List.of("runAsUser", "runAsGroup", "fsGroup")) {
-            validateId(context.path(id), path + "." + id, errors);
+    static void validate(Field spec) {
+        validateContext(spec.get("securityContext"));
+        spec.get("securityContext", "seLinuxChangePolicy").checkOneOf("MountOption", "Recursive");
+        Field shared = spec.get("shareProcessNamespace");
+        shared.invalidIf(
+                shared.flag() && spec.get("hostPID").flag(),
+                "ShareProcessNamespace and HostPID cannot both be enabled");
+        boolean hasUserNamespace = spec.get("hostUsers").isSet() && !spec.get("hostUsers").flag();
+        if (hasUserNamespace) {
+            validateUserNamespace(spec);
         }
-        JsonNode groups = context.path("supplementalGroups");
-        for (int i = 0; i < groups.size(); i++) {
-            validateId(groups.get(i), path + ".supplementalGroups[" + i + "]", errors);
-        }
-        JsonNode seccomp = context.path("seccompProfile");
-        if (seccomp.isObject()) {
-            String place = path + ".seccompProfile.localhostProfile";
-            validateLocalhostProfile(seccomp, place, "seccomp", errors);
-            PodVolumeValidation.validateRelativePath(localhostProfile(seccomp), place, errors);
-        }
-        JsonNode appArmor = context.path("appArmorProfile");
-        if (appArmor.isObject()) {
-            String place = path + ".appArmorProfile.localhostProfile";
-            validateLocalhostProfile(appArmor, place, "AppArmor", errors);
-            String name = localhostProfile(appArmor);
-            if (!name.equals(name.strip())) {
-                errors.invalid(place, name, "must not be padded with whitespace");
-            }
-            if (name.length() > MAX_PROFILE_LENGTH) {
-                errors.tooLong(place, MAX_PROFILE_LENGTH);
+        for (Field container : Containers.of(spec)) {
+            Field context = container.get("securityContext");
+            if (context.isSet()) {
+                validateContext(context);
+                validatePrivileges(context, hasUserNamespace);
             }
         }
     }
 
-    private static void validateId(JsonNode id, String path, FieldErrors errors) {
-        long value = id.asLong(0);
-        if (value < 0 || value > Integer.MAX_VALUE) {
-            errors.invalid(path, value, "must be between 0 and 2147483647, inclusive");
+    private static void validateUserNamespace(Field spec) {
+        String detail = "when `hostUsers` is false";
+        spec.get("hostNetwork").forbidIfSet(detail);
+        spec.get("hostPID").reportedAt(spec.get("HostPID").path()).forbidIfSet(detail);
+        spec.get("hostIPC").reportedAt(spec.get("HostIPC").path()).forbidIfSet(detail);
+        Containers.of(spec)
+                .forEach(container -> container.get("volumeDevices").forbidIfSet(detail));
+    }
+
+    private static void validatePrivileges(Field context, boolean hasUserNamespace) {
+        context.get("procMount")
+                .invalidIf(
+                        context.get("procMount").is("Unmasked") && !hasUserNamespace,
+                        "`hostUsers` must be false to use `Unmasked`");
+        Field escalation = context.get("allowPrivilegeEscalation");
+        if (escalation.isSet() && !escalation.flag()) {
+            String detail = "cannot set `allowPrivilegeEscalation` to false and ";
+            context.invalidIf(context.get("privileged").flag(), detail + "`privileged` to true");
+            context.invalidIf(
+                    Json.strings(context.get("capabilities", "add").value())
+                            .contains("CAP_SYS_ADMIN"),
+                    detail + "`capabilities.Add` CAP_SYS_ADMIN");
         }
     }
 
-    private static String localhostProfile(JsonNode profile) {
-        return profile.path("localhostProfile").asString("");
+    private static void validateContext(Field context) {
+        if (context.isEmpty()) {
+            return;
+        }
+        Stream.concat(
+                        Stream.of("runAsUser", "runAsGroup", "fsGroup").map(context::get),
+                        context.get("supplementalGroups").items().stream())
+                .forEach(id -> id.requireBetween(0, Integer.MAX_VALUE));
+        validateProfile(context.get("seccompProfile"), "seccomp")
+                .checkIfSet(PathValidation::descending);
+        Field appArmor = validateProfile(context.get("appArmorProfile"), "AppArmor");
+        if (appArmor.isSet()) {
+            appArmor.require();
+        }
+        appArmor.invalidIf(
+                !appArmor.is(appArmor.text().strip()), "must not be padded with whitespace");
+        appArmor.limitLength(MAX_PROFILE_LENGTH);
     }
 
-    private static void validateLocalhostProfile(
-            JsonNode profile, String place, String what, FieldErrors errors) {
-        boolean localhost = profile.path("type").asString("").equals(LOCALHOST);
-        if (localhost && localhostProfile(profile).isEmpty()) {
-            errors.required(place, "must be set when " + what + " type is Localhost");
-        } else if (!localhost && profile.has("localhostProfile")) {
-            errors.invalid(
-                    place,
-                    localhostProfile(profile),
-                    "can only be set when " + what + " type is Localhost");
+    /** Returns the profile's {@code localhostProfile}. */
+    private static Field validateProfile(Field profile, String what) {
+        Field name = profile.get("localhostProfile");
+        if (!profile.get("type").is("Localhost")) {
+            name.invalidIf(name.isSet(), "can only be set when " + what + " type is Localhost");
+        } else if (!name.isSet()) {
+            name.required("must be set when " + what + " type is Localhost");
         }
+        return name;
     }
 }

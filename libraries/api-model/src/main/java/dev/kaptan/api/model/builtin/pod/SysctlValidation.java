@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 
 /** Validates a Pod's sysctls as upstream does. */
 final class SysctlValidation {
+    private static final Pattern IPC =
+            Pattern.compile(
+                    "kernel\\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)|fs\\.mqueue\\..*");
 
     private static final int MAX_NAME_LENGTH = 253;
     private static final String SEGMENT = "[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
@@ -37,6 +40,13 @@ final class SysctlValidation {
                                 .formatted(MAX_NAME_LENGTH, NAME));
             } else if (!names.add(name)) {
                 errors.duplicate(place, name);
+            }
+            String hostFlag =
+                    name.startsWith("net.")
+                            ? "hostNetwork"
+                            : IPC.matcher(name).matches() ? "hostIPC" : "";
+            if (spec.path(hostFlag).asBoolean(false)) {
+                errors.invalid(place, name, "may not be specified when '" + hostFlag + "' is true");
             }
         }
     }

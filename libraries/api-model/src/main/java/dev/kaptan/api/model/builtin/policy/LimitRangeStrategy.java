@@ -6,29 +6,21 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.ResourceNames;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The strategy for LimitRanges, based on upstream's registry/core/limitrange. */
 public final class LimitRangeStrategy implements KindStrategy {
 
     private static final String CLAIM = "PersistentVolumeClaim";
     private static final List<String> TYPES = List.of("Container", CLAIM, "Pod");
-
-    /** Pairs of LimitRange fields in which the first value must not exceed the second. */
-    private static final List<List<String>> ORDERED =
-            List.of(
-                    List.of("min", "max"),
-                    List.of("min", "defaultRequest"),
-                    List.of("defaultRequest", "max"),
-                    List.of("min", "default"),
-                    List.of("default", "max"),
-                    List.of("defaultRequest", "default"));
 
     @Override
     public boolean generatesMissingName() {
@@ -102,21 +94,67 @@ public final class LimitRangeStrategy implements KindStrategy {
                     "either minimum or maximum storage value is required, but neither was"
                             + " provided");
         }
-        for (List<String> pair : ORDERED) {
-            JsonNode low = item.path(pair.getFirst());
-            for (var high : item.path(pair.getLast()).properties()) {
-                if (low.has(high.getKey())) {
-                    String least = low.path(high.getKey()).asString();
-                    String most = high.getValue().asString();
-                    if (Quantity.parse(least).compareTo(Quantity.parse(most)) > 0) {
-                        errors.invalid(
-                                "%s.%s[%s]".formatted(path, pair.getFirst(), high.getKey()),
-                                least,
-                                "%s value %s is greater than %s value %s"
-                                        .formatted(pair.getFirst(), least, pair.getLast(), most));
-                    }
-                }
+        var limits = new Field(item, path, errors);
+        var names = new TreeSet<String>();
+        for (String list : item.propertyNames()) {
+            for (String name : limits.get(list).keys()) {
+                boolean isCompute = type.equals("Pod") || type.equals("Container");
+                errors.invalid(
+                        limits.get(list).key(name).path(),
+                        name,
+                        isCompute
+                                ? ResourceNames.containerResource(name)
+                                : ResourceNames.anyResource(name));
+                names.add(name);
             }
+        }
+        names.forEach(name -> validateBounds(limits, name));
+    }
+
+    private static void validateBounds(Field limits, String name) {
+        Field min = limits.get("min").key(name);
+        Field max = limits.get("max").key(name);
+        Field limit = limits.get("default").key(name);
+        Field request = limits.get("defaultRequest").key(name);
+        requireOrder(min, max, min, "min value %s is greater than max value %s");
+        requireOrder(
+                min, request, request, "min value %s is greater than default request value %s");
+        requireOrder(
+                request, max, request, "default request value %s is greater than max value %s");
+        requireOrder(
+                request,
+                limit,
+                request,
+                "default request value %s is greater than default limit value %s");
+        requireOrder(min, limit, limit, "min value %s is greater than default value %s");
+        requireOrder(limit, max, limit, "default value %s is greater than max value %s");
+        if (!ResourceNames.isOvercommittable(name)) {
+            requireOrder(
+                    limit,
+                    request,
+                    request,
+                    "default value %s must equal to defaultRequest value %s");
+        }
+        Field ratio = limits.get("maxLimitRequestRatio").key(name);
+        if (ratio.isSet()) {
+            ratio.invalidIf(
+                    ratio.quantity().compareTo(Quantity.of(1)) < 0,
+                    "ratio %s is less than 1".formatted(ratio.text()));
+            ratio.invalidIf(
+                    min.isSet()
+                            && max.isSet()
+                            && ratio.quantity()
+                                            .amount()
+                                            .multiply(min.quantity().amount())
+                                            .compareTo(max.quantity().amount())
+                                    > 0,
+                    "ratio %s is greater than max/min".formatted(ratio.text()));
+        }
+    }
+
+    private static void requireOrder(Field low, Field high, Field reported, String message) {
+        if (low.isSet() && high.isSet() && low.quantity().compareTo(high.quantity()) > 0) {
+            reported.invalid(message.formatted(low.text(), high.text()));
         }
     }
 

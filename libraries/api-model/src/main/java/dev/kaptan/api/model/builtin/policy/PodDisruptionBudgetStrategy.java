@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.policy;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
+import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
@@ -20,23 +21,10 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
     private static final List<String> COUNTS =
             List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods");
 
-    /** Adds an empty spec if the client omits it, as upstream does. */
-    @Override
-    public void applyDefaults(ObjectNode budget) {
-        Json.ensureObject(budget, "spec");
-    }
-
     /** Upstream requires only that the name is a valid path segment. */
     @Override
     public List<String> validateName(String name) {
         return NameValidation.pathSegment(name);
-    }
-
-    @Override
-    public void prepareForCreate(ObjectNode budget) {
-        super.prepareForCreate(budget);
-        ObjectNode status = Json.ensureObject(budget, "status");
-        COUNTS.forEach(count -> status.put(count, 0));
     }
 
     @Override
@@ -78,6 +66,8 @@ public final class PodDisruptionBudgetStrategy extends SpecStatusStrategy {
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode budget, ObjectNode old) {
         var errors = new FieldErrors();
+        ConditionValidation.validate(
+                Json.at(budget, "status", "conditions"), "status.conditions", errors);
         COUNTS.forEach(count ->
                 errors.requireNonNegative(
                         "status." + count, Json.at(budget, "status", count).asLong(0)));

@@ -1,100 +1,139 @@
 package dev.kaptan.api.model.builtin.policy;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
-import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.ResourceNames;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The strategy for ResourceQuotas, based on upstream's registry/core/resourcequota. */
 public final class ResourceQuotaStrategy extends StatusStrategy {
-
-    private static final List<String> SCOPES =
-            List.of(
+    private static final String ATTRIBUTES_CLASS = "VolumeAttributesClass";
+    private static final Set<String> SCOPES =
+            Set.of(
                     "BestEffort",
                     "CrossNamespacePodAffinity",
                     "NotBestEffort",
                     "NotTerminating",
                     "PriorityClass",
                     "Terminating",
-                    "VolumeAttributesClass");
-
-    /** The quota scopes whose {@code scopeSelector} expressions may have values. */
-    private static final List<String> SCOPES_WITH_VALUES =
-            List.of("PriorityClass", "VolumeAttributesClass");
+                    ATTRIBUTES_CLASS);
 
     @Override
     public List<Cause> validateCreate(ObjectNode quota) {
-        var errors = new FieldErrors();
-        for (var hard : Json.at(quota, "spec", "hard").properties()) {
-            String path = "spec.hard[" + hard.getKey() + "]";
-            errors.invalid(path, hard.getKey(), NameValidation.qualifiedName(hard.getKey()));
-            if (Quantity.parse(hard.getValue().asString()).signum() < 0) {
-                errors.invalid(
-                        path, hard.getValue().asString(), "must be greater than or equal to 0");
-            }
-        }
-        for (JsonNode scope : Json.at(quota, "spec", "scopes")) {
-            if (!SCOPES.contains(scope.asString(""))) {
-                errors.invalidValue(
-                        "spec.scopes", Json.at(quota, "spec", "scopes"), "unsupported scope");
-            }
-        }
-        for (ObjectNode expression :
-                Json.objectsAt(quota, "spec", "scopeSelector", "matchExpressions")) {
-            validateScopeExpression(expression, errors);
-        }
-        return errors.causes();
+        Field spec = Field.of(quota).get("spec");
+        Field hard = spec.get("hard");
+        ResourceNames.validateList(hard, ResourceNames::quotaResource);
+        Field scopes = spec.get("scopes");
+        scopes.invalidIf(!SCOPES.containsAll(Json.strings(scopes.value())), "unsupported scope");
+        validateScopes(scopes, Json.strings(scopes.value()), hard);
+        Field expressions = spec.get("scopeSelector", "matchExpressions");
+        expressions
+                .items()
+                .forEach(expression ->
+                        validateExpression(expression.reportedAt(expressions.path())));
+        validateScopes(
+                expressions,
+                expressions.items().stream()
+                        .map(expression -> expression.get("scopeName").text())
+                        .toList(),
+                hard);
+        return spec.causes();
     }
 
-    /** Validates one {@code scopeSelector} expression. As upstream, error paths omit its index. */
-    private static void validateScopeExpression(ObjectNode expression, FieldErrors errors) {
-        String path = "spec.scopeSelector.matchExpressions";
-        String scope = expression.path("scopeName").asString("");
-        String operator = expression.path("operator").asString("");
-        JsonNode values = expression.path("values");
-        if (SCOPES.contains(scope)
-                && !SCOPES_WITH_VALUES.contains(scope)
-                && !operator.equals("Exists")) {
-            errors.invalid(
-                    path + ".operator",
-                    operator,
-                    "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
-                            + " ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort,"
-                            + " ResourceQuotaScopeNotBestEffort or"
-                            + " ResourceQuotaScopeCrossNamespacePodAffinity");
-        }
-        if (operator.endsWith("In") && values.isEmpty()) {
-            errors.required(
-                    path + ".values",
-                    "must be at least one value when `operator` is 'In' or 'NotIn' for scope"
-                            + " selector");
-        } else if (operator.endsWith("Exist") || operator.equals("Exists")) {
-            if (!values.isEmpty()) {
-                errors.invalidValue(
-                        path + ".values",
-                        values,
-                        "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope"
-                                + " selector");
+    private static void validateScopes(Field field, List<String> scopes, Field hard) {
+        boolean restrictsOthers =
+                scopes.stream()
+                        .distinct()
+                        .filter(SCOPES::contains)
+                        .anyMatch(scope ->
+                                hard.keys().stream()
+                                        .anyMatch(name ->
+                                                ResourceNames.isStandardQuota(name)
+                                                        && !appliesTo(scope, name)));
+        field.invalidIf(restrictsOthers, "unsupported scope applied to resource");
+        field.invalidIf(
+                Stream.of("BestEffort", "Terminating")
+                        .anyMatch(
+                                scope -> scopes.contains(scope) && scopes.contains("Not" + scope)),
+                "conflicting scopes");
+    }
+
+    private static boolean appliesTo(String scope, String resource) {
+        return switch (scope) {
+            case ATTRIBUTES_CLASS ->
+                    resource.equals("persistentvolumeclaims")
+                            || resource.equals("requests.storage");
+            case "BestEffort" -> resource.equals("pods");
+            default -> resource.matches("pods|((requests|limits)\\.)?(cpu|memory)");
+        };
+    }
+
+    private static void validateExpression(Field expression) {
+        Field scope = expression.get("scopeName");
+        Field operator = expression.get("operator");
+        Field values = expression.get("values");
+        scope.invalidIf(!SCOPES.contains(scope.text()), "unsupported scope");
+        operator.invalidIf(
+                SCOPES.contains(scope.text())
+                        && !scope.is("PriorityClass")
+                        && !scope.is(ATTRIBUTES_CLASS)
+                        && !operator.is("Exists"),
+                "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
+                        + " ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort,"
+                        + " ResourceQuotaScopeNotBestEffort or"
+                        + " ResourceQuotaScopeCrossNamespacePodAffinity");
+        switch (operator.text()) {
+            case "In", "NotIn" -> {
+                if (values.isEmpty()) {
+                    values.required(
+                            "must be at least one value when `operator` is 'In' or 'NotIn' for"
+                                    + " scope selector");
+                }
             }
+            case "Exists", "DoesNotExist" ->
+                    values.invalidIf(
+                            !values.isEmpty(),
+                            "must be no value when `operator` is 'Exist' or 'DoesNotExist' for"
+                                    + " scope selector");
+            default -> operator.invalid("not a valid selector operator");
         }
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode quota, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(quota));
-        JsonNode scopes = Json.at(quota, "spec", "scopes");
-        if (!SemanticEquality.isEqual(scopes, Json.at(old, "spec", "scopes"))) {
-            errors.immutable("spec.scopes", scopes.isMissingNode() ? "null" : scopes);
-        }
-        return errors.causes();
+        Field scopes = Field.of(quota).get("spec", "scopes");
+        scopes.errors().addAll(validateCreate(quota));
+        scopes.invalidIf(
+                !Set.copyOf(Json.strings(scopes.value()))
+                        .equals(Set.copyOf(Json.strings(Json.at(old, "spec", "scopes")))),
+                "field is immutable");
+        return scopes.causes();
+    }
+
+    /**
+     * Names that the spec limits are not checked again, so that a quota that predates a rule keeps
+     * its status.
+     */
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode quota, ObjectNode old) {
+        Field status = Field.of(quota).get("status");
+        JsonNode limited = Json.at(quota, "spec", "hard");
+        Stream.of("hard", "used")
+                .forEach(list ->
+                        ResourceNames.validateList(
+                                status.get(list),
+                                name ->
+                                        limited.has(name)
+                                                ? List.of()
+                                                : ResourceNames.quotaResource(name)));
+        return status.causes();
     }
 }

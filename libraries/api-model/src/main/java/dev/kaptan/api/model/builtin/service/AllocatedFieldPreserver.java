@@ -32,8 +32,7 @@ final class AllocatedFieldPreserver {
     }
 
     private static void inherit(ObjectNode spec, ObjectNode old, String field) {
-        boolean unset = !spec.has(field) || spec.path(field).asString("?").isEmpty();
-        if (unset && old.has(field)) {
+        if (!spec.has(field) && old.has(field)) {
             spec.set(field, old.get(field));
         }
     }

@@ -1,126 +1,113 @@
 package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
-import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpAddress;
 
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ObjectNode;
 
-import java.util.HashSet;
 import java.util.List;
+import java.util.function.Function;
 
 /** The strategy for EndpointSlices, based on upstream's registry/discovery/endpointslice. */
-public final class EndpointSliceStrategy implements KindStrategy {
-
+public final class EndpointSliceStrategy extends GenerationStrategy {
     private static final int MAX_ENDPOINTS = 1000;
+    private static final int MAX_PORTS = 20_000;
     private static final int MAX_ADDRESSES = 100;
+    private static final int MAX_HINTS = 8;
 
     @Override
     public void prepareForCreate(ObjectNode slice) {
-        KindStrategySupport.initGeneration(slice);
+        dropTopology(slice);
+        super.prepareForCreate(slice);
     }
 
+    /** A change of labels counts as a new generation, because proxies select slices by them. */
     @Override
     public void prepareForUpdate(ObjectNode slice, ObjectNode old) {
-        KindStrategySupport.bumpGenerationIfChanged(slice, old);
+        dropTopology(slice);
+        super.prepareForUpdate(slice, old);
+        KindStrategySupport.bumpGenerationOnChangeOf("labels", slice, old);
+    }
+
+    private static void dropTopology(ObjectNode slice) {
+        Json.objectsAt(slice, "endpoints")
+                .forEach(endpoint -> endpoint.remove("deprecatedTopology"));
     }
 
     @Override
-    public List<Cause> validateCreate(ObjectNode slice) {
-        var errors = new FieldErrors();
-        String type = slice.path("addressType").asString("");
-        if (type.isEmpty()) {
-            errors.required("addressType");
+    public List<Cause> validateCreate(ObjectNode object) {
+        Field slice = Field.of(object);
+        slice.get("addressType").require();
+        slice.get("endpoints").limitItems(MAX_ENDPOINTS);
+        boolean allowsLoopback = ApiServerEndpointsMatcher.matches(object);
+        for (Field endpoint : slice.get("endpoints").items()) {
+            validateAddresses(
+                    endpoint.get("addresses"), slice.get("addressType").text(), allowsLoopback);
+            validateHints(endpoint.get("hints", "forZones"), NameValidation::labelValue);
+            validateHints(endpoint.get("hints", "forNodes"), NameValidation::dnsSubdomain);
         }
-        List<ObjectNode> endpoints = Json.objectsAt(slice, "endpoints");
-        if (endpoints.size() > MAX_ENDPOINTS) {
-            errors.invalid("endpoints", endpoints.size(), "must have at most 1000 items");
-        }
-        boolean ofServers = ApiServerEndpointsMatcher.matches(slice);
-        for (int i = 0; i < endpoints.size(); i++) {
-            String path = "endpoints[" + i + "].addresses";
-            JsonNode addresses = endpoints.get(i).path("addresses");
-            validateAddresses(addresses, path, type, errors);
-            if (!ofServers && !type.equals("FQDN")) {
-                rejectSpecialAddresses(addresses, path, errors);
-            }
-            validateZoneHints(Json.objectsAt(endpoints.get(i), "hints", "forZones"), i, errors);
-        }
-        List<ObjectNode> ports = Json.objectsAt(slice, "ports");
-        var names = new HashSet<String>();
-        for (int i = 0; i < ports.size(); i++) {
-            String name = ports.get(i).path("name").asString("");
-            if (!names.add(name)) {
-                errors.duplicate("ports[" + i + "].name", name);
-            }
-            if (!name.isEmpty()) {
-                errors.invalid("ports[" + i + "].name", name, NameValidation.dnsLabel(name));
-            }
-        }
-        return errors.causes();
+        Field ports = slice.get("ports");
+        ports.limitItems(MAX_PORTS);
+        ports.requireUnique(port -> port.get("name"));
+        ports.items().stream()
+                .map(port -> port.get("name"))
+                .filter(name -> !name.isEmpty())
+                .forEach(name -> name.check(NameValidation::dnsLabel));
+        return slice.causes();
     }
 
-    private static void validateZoneHints(
-            List<ObjectNode> zones, int endpoint, FieldErrors errors) {
-        var names = new HashSet<String>();
-        for (int i = 0; i < zones.size(); i++) {
-            String name = zones.get(i).path("name").asString("");
-            if (!names.add(name)) {
-                errors.duplicate(
-                        "endpoints[%d].hints.forZones[%d].name".formatted(endpoint, i), name);
-            }
-        }
+    private static void validateHints(Field hints, Function<String, List<String>> format) {
+        hints.limitItems(MAX_HINTS);
+        hints.requireUnique(hint -> hint.get("name"));
+        hints.items().forEach(hint -> hint.get("name").check(format));
     }
 
-    private static void validateAddresses(
-            JsonNode addresses, String path, String type, FieldErrors errors) {
+    private static void validateAddresses(Field addresses, String type, boolean allowsLoopback) {
         if (addresses.isEmpty()) {
-            errors.required(path, "must contain at least 1 address");
-        } else if (addresses.size() > MAX_ADDRESSES) {
-            errors.invalid(path, addresses.size(), "must have at most 100 items");
+            addresses.required("must contain at least 1 address");
         }
-        for (int i = 0; i < addresses.size(); i++) {
-            String address = addresses.get(i).asString("");
-            boolean fits =
-                    switch (type) {
-                        case "IPv4" -> IpAddress.isIpv4(address);
-                        case "IPv6" -> IpAddress.isIpv6(address);
-                        default -> NameValidation.dnsSubdomain(address).isEmpty();
-                    };
-            if (!fits) {
-                errors.invalid(
-                        path + "[" + i + "]",
-                        address,
-                        type.equals("FQDN")
-                                ? NameValidation.dnsSubdomain(address)
-                                : List.of("must be a valid " + type + " address"));
+        addresses.limitItems(MAX_ADDRESSES);
+        for (Field address : addresses.items()) {
+            if (type.equals("FQDN")) {
+                address.checkRequired(EndpointSliceStrategy::domainName);
+            } else if (!IpAddress.isValid(address.text())) {
+                address.check(IpFields::address);
+            } else if (IpAddress.isIpv4(address.text()) != type.equals("IPv4")) {
+                address.reportedAt(addresses.path()).invalid("must be an " + type + " address");
+            } else {
+                address.check(IpFields::canonicalAddress);
+                address.check(allowsLoopback ? IpFields::address : IpFields::endpointAddress);
             }
         }
     }
 
-    private static void rejectSpecialAddresses(
-            JsonNode addresses, String path, FieldErrors errors) {
-        for (int i = 0; i < addresses.size(); i++) {
-            String address = addresses.get(i).asString("");
-            if (IpAddress.isValid(address)) {
-                errors.invalid(
-                        path + "[" + i + "]", address, IpValidation.specialAddressErrors(address));
-            }
-        }
+    private static List<String> domainName(String text) {
+        String name = text.replaceFirst("\\.$", "");
+        return name.contains(".")
+                ? NameValidation.dnsSubdomain(name)
+                : List.of("should be a domain with at least two segments separated by dots");
     }
 
     @Override
-    public List<Cause> validateUpdate(ObjectNode slice, ObjectNode old) {
-        var errors = new FieldErrors();
-        errors.addAll(validateCreate(slice));
-        if (!slice.path("addressType").equals(old.path("addressType"))) {
-            errors.immutable("addressType", slice.path("addressType").asString(""));
-        }
-        return errors.causes();
+    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
+        Field slice = Field.of(object);
+        slice.errors().addAll(validateCreate(object));
+        slice.get("addressType").requireUnchanged(Field.of(old).get("addressType"));
+        return slice.causes();
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode slice, @Nullable ObjectNode old) {
+        return old == null && Json.text(slice, "addressType").equals("FQDN")
+                ? List.of("spec.addressType: FQDN endpoints are deprecated")
+                : List.of();
     }
 }

@@ -5,11 +5,15 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for Endpoints, the predecessor of EndpointSlices. */
 public final class EndpointsStrategy implements KindStrategy {
@@ -45,11 +49,10 @@ public final class EndpointsStrategy implements KindStrategy {
             for (int i = 0; i < addresses.size(); i++) {
                 String ip = addresses.get(i).path("ip").asString("");
                 String place = path + "." + list + "[" + i + "].ip";
-                if (!IpAddress.isValid(ip)) {
-                    errors.invalid(place, ip, IpValidation.INVALID_MESSAGE);
-                } else if (!apiServerEndpoints) {
-                    errors.invalid(place, ip, IpValidation.specialAddressErrors(ip));
-                }
+                errors.invalid(
+                        place,
+                        ip,
+                        apiServerEndpoints ? IpFields.address(ip) : IpFields.endpointAddress(ip));
             }
         }
         List<ObjectNode> ports = Json.objectsAt(subset, "ports");
@@ -66,6 +69,7 @@ public final class EndpointsStrategy implements KindStrategy {
         } else if (!name.isEmpty()) {
             errors.invalid(path + ".name", name, NameValidation.dnsLabel(name));
         }
+        new Field(port, path, errors).get("appProtocol").checkIfSet(NameValidation::qualifiedName);
         long number = port.path("port").asLong(0);
         NameValidation.portNumber(number)
                 .forEach(text -> errors.invalid(path + ".port", number, text));
@@ -74,5 +78,18 @@ public final class EndpointsStrategy implements KindStrategy {
     @Override
     public List<Cause> validateUpdate(ObjectNode endpoints, ObjectNode old) {
         return validateCreate(endpoints);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode endpoints, @Nullable ObjectNode old) {
+        return IpFields.addressWarnings(
+                        Field.of(endpoints).get("subsets").items().stream()
+                                .flatMap(subset ->
+                                        Stream.of(
+                                                subset.get("addresses"),
+                                                subset.get("notReadyAddresses")))
+                                .flatMap(list -> list.items().stream())
+                                .map(address -> address.get("ip")))
+                .toList();
     }
 }

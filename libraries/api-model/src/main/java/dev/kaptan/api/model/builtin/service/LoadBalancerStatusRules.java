@@ -4,6 +4,8 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
 import dev.kaptan.helpers.net.IpAddress;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -50,13 +52,11 @@ final class LoadBalancerStatusRules {
 
     private static void validate(ObjectNode ingress, String path, FieldErrors errors) {
         String ip = Json.text(ingress, "ip");
-        if (!ip.isEmpty() && !IpAddress.isValid(ip)) {
-            errors.invalid(path + ".ip", ip, IpValidation.INVALID_MESSAGE);
-        }
+        new Field(ingress, path, errors).get("ip").checkIfSet(IpFields::address);
         String mode = Json.text(ingress, "ipMode");
-        if (!mode.isEmpty() && ip.isEmpty()) {
+        if (ingress.has("ipMode") && ip.isEmpty()) {
             errors.forbidden(path + ".ipMode", "may not be specified when `ip` is not set");
-        } else if (!mode.isEmpty() && !MODES.contains(mode)) {
+        } else if (ingress.has("ipMode") && !MODES.contains(mode)) {
             errors.notSupported(path + ".ipMode", mode, MODES);
         }
         String host = Json.text(ingress, "hostname");

@@ -4,7 +4,12 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,6 +21,11 @@ import java.util.List;
  * node ports.
  */
 public final class ServiceStrategy implements KindStrategy {
+    private final KubernetesRelease release;
+
+    public ServiceStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
@@ -30,6 +40,8 @@ public final class ServiceStrategy implements KindStrategy {
             if (!client.has("timeoutSeconds")) {
                 client.put("timeoutSeconds", DEFAULT_AFFINITY_SECONDS);
             }
+        } else if (Json.text(spec, "sessionAffinity").equals("None")) {
+            spec.remove("sessionAffinityConfig");
         }
         defaultTrafficPolicies(spec);
         LoadBalancerStatusRules.applyDefaults(service);
@@ -54,7 +66,9 @@ public final class ServiceStrategy implements KindStrategy {
         if (outside && !spec.has("externalTrafficPolicy")) {
             spec.put("externalTrafficPolicy", "Cluster");
         }
-        if (!type.equals("ExternalName") && !spec.has("internalTrafficPolicy")) {
+        if (type.equals("ExternalName")) {
+            spec.remove("internalTrafficPolicy");
+        } else if (!spec.has("internalTrafficPolicy")) {
             spec.put("internalTrafficPolicy", "Cluster");
         }
         if (balanced && !spec.has("allocateLoadBalancerNodePorts")) {
@@ -88,17 +102,19 @@ public final class ServiceStrategy implements KindStrategy {
 
     @Override
     public List<String> validateName(String name) {
-        return NameValidation.dns1035Label(name);
+        return release.enables(FeatureGate.RELAXED_SERVICE_NAME_VALIDATION)
+                ? NameValidation.dnsLabel(name)
+                : NameValidation.dns1035Label(name);
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode service) {
-        return ServiceValidation.validate(service);
+        return ServiceValidation.validate(service, release);
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode service, ObjectNode old) {
-        return ServiceValidation.validateUpdate(service, old);
+        return ServiceValidation.validateUpdate(service, old, release);
     }
 
     @Override
@@ -109,5 +125,10 @@ public final class ServiceStrategy implements KindStrategy {
     @Override
     public boolean allowsCreateOnUpdate() {
         return true;
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode service, @Nullable ObjectNode old) {
+        return ServiceWarnings.of(Field.of(service));
     }
 }

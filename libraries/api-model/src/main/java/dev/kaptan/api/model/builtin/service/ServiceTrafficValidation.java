@@ -1,39 +1,39 @@
 package dev.kaptan.api.model.builtin.service;
 
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
-import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 
-import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Validates the traffic routing fields of a Service as upstream does. */
 final class ServiceTrafficValidation {
+    static final String TOPOLOGY_HINTS = "service.kubernetes.io/topology-aware-hints";
+    static final String TOPOLOGY_MODE = "service.kubernetes.io/topology-mode";
 
     private static final String BALANCER = "LoadBalancer";
     private static final String RANGES = "spec.LoadBalancerSourceRanges";
-    private static final List<String> FAMILIES = List.of("IPv4", "IPv6");
     private static final int MAX_AFFINITY_SECONDS = 86_400;
     private static final List<String> DISTRIBUTIONS =
             List.of("PreferClose", "PreferSameNode", "PreferSameZone");
 
     private ServiceTrafficValidation() {}
 
-    static void validate(JsonNode spec, FieldErrors errors) {
+    static void validate(Field service, KubernetesRelease release) {
+        JsonNode spec = service.get("spec").value();
+        FieldErrors errors = service.errors();
+        validateAnnotations(service, release);
+        service.get("spec", "loadBalancerSourceRanges")
+                .reportedAt(RANGES)
+                .items()
+                .forEach(range -> range.check(text -> IpFields.cidr(text.strip(), release)));
         validateLoadBalancer(spec, errors);
         validateSessionAffinity(spec, errors);
-        var families = new HashSet<String>();
-        JsonNode stated = spec.path("ipFamilies");
-        for (int i = 0; i < stated.size(); i++) {
-            String family = stated.get(i).asString("");
-            if (!FAMILIES.contains(family)) {
-                errors.notSupported("spec.ipFamilies[" + i + "]", family, FAMILIES);
-            } else if (!families.add(family)) {
-                errors.duplicate("spec.ipFamilies[" + i + "]", family);
-            }
-        }
         JsonNode policy = spec.path("externalTrafficPolicy");
         if (!policy.isMissingNode() && !isExternallyAccessible(spec)) {
             errors.invalid(
@@ -69,12 +69,6 @@ final class ServiceTrafficValidation {
                 }
             }
         }
-        for (int i = 0; i < ranges.size(); i++) {
-            String range = ranges.get(i).asString("");
-            if (IpPrefix.parseLenient(range.strip()) == null) {
-                errors.invalid(RANGES + "[" + i + "]", range, IpValidation.INVALID_CIDR_MESSAGE);
-            }
-        }
         if (spec.has("loadBalancerClass")) {
             String name = spec.path("loadBalancerClass").asString("");
             errors.invalid("spec.loadBalancerClass", name, NameValidation.qualifiedName(name));
@@ -91,6 +85,26 @@ final class ServiceTrafficValidation {
                     "spec.sessionAffinityConfig.clientIP.timeoutSeconds",
                     value,
                     "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
+        }
+    }
+
+    private static void validateAnnotations(Field service, KubernetesRelease release) {
+        Field annotations = service.get("metadata", "annotations");
+        Field mode = annotations.key(TOPOLOGY_MODE);
+        mode.invalidIf(
+                mode.isSet()
+                        && annotations.key(TOPOLOGY_HINTS).isSet()
+                        && mode.differsFrom(annotations.key(TOPOLOGY_HINTS)),
+                "must match annotations[" + TOPOLOGY_HINTS + "] when both are specified");
+        Field ranges = annotations.key("service.beta.kubernetes.io/load-balancer-source-ranges");
+        if (!service.get("spec", "type").is(BALANCER)) {
+            ranges.forbidIfSet("may only be used when `type` is 'LoadBalancer'");
+        } else if (!ranges.text().isBlank()
+                && service.get("spec", "loadBalancerSourceRanges").isEmpty()) {
+            ranges.check(text ->
+                    Stream.of(text.split(",", -1))
+                            .flatMap(range -> IpFields.cidr(range.strip(), release).stream())
+                            .toList());
         }
     }
 }

@@ -3,9 +3,11 @@ package dev.kaptan.api.model.builtin.service;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IpFields;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,16 +15,16 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates Services as upstream does. */
 final class ServiceValidation {
 
-    private static final int KUBELET_PORT = 10_250;
-
     private ServiceValidation() {}
 
-    static List<Cause> validate(ObjectNode service) {
-        var errors = new FieldErrors();
+    static List<Cause> validate(ObjectNode service, KubernetesRelease release) {
+        Field field = Field.of(service);
+        FieldErrors errors = field.errors();
         JsonNode spec = service.path("spec");
         String type = spec.path("type").asString("");
         boolean headless = spec.path("clusterIP").asString("").equals("None");
@@ -41,8 +43,9 @@ final class ServiceValidation {
         }
         errors.addAll(ObjectMetaValidation.validateLabels(spec.path("selector"), "spec.selector"));
         validatePorts(spec, type, errors);
-        validateAddresses(spec, errors);
-        ServiceTrafficValidation.validate(spec, errors);
+        ClusterIpValidation.validate(field.get("spec"));
+        field.get("spec", "externalIPs").items().forEach(ip -> ip.check(IpFields::endpointAddress));
+        ServiceTrafficValidation.validate(field, release);
         return errors.causes();
     }
 
@@ -54,27 +57,24 @@ final class ServiceValidation {
             String absolute = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
             errors.invalid("spec.externalName", name, NameValidation.dnsSubdomain(absolute));
         }
-        if (!spec.path("clusterIP").asString("").isEmpty()) {
-            errors.forbidden("spec.clusterIPs", "may not be set for ExternalName services");
-        }
     }
 
     private static void validatePorts(JsonNode spec, String type, FieldErrors errors) {
         List<ObjectNode> ports = Json.objectsAt(spec, "ports");
         Set<String> names = new HashSet<>();
         Set<String> numbers = new HashSet<>();
+        Set<String> nodePorts = new HashSet<>();
         for (int i = 0; i < ports.size(); i++) {
             String path = "spec.ports[" + i + "]";
             validatePortName(ports.get(i), path + ".name", ports.size() > 1, names, errors);
             validatePortNumber(ports.get(i), path, numbers, errors);
-            long port = ports.get(i).path("port").asLong(0);
-            if (port == KUBELET_PORT && type.equals("LoadBalancer")) {
-                errors.invalid(
-                        path,
-                        port,
-                        "may not expose port 10250 externally since it is used by kubelet");
+            Field nodePort = new Field(ports.get(i), path, errors).get("nodePort");
+            if (nodePort.isSet()
+                    && !nodePorts.add(
+                            nodePort.text() + "/" + Json.text(ports.get(i), "protocol"))) {
+                nodePort.duplicate();
             }
-            if (ports.get(i).path("nodePort").asInt(0) != 0 && type.equals("ClusterIP")) {
+            if (nodePort.isSet() && type.equals("ClusterIP")) {
                 errors.forbidden(path + ".nodePort", "may not be used when `type` is 'ClusterIP'");
             }
         }
@@ -117,33 +117,17 @@ final class ServiceValidation {
         }
     }
 
-    private static void validateAddresses(JsonNode spec, FieldErrors errors) {
-        String first = spec.path("clusterIPs").path(0).asString("");
-        String address = spec.path("clusterIP").asString(first);
-        if (!address.isEmpty() && !address.equals("None") && !IpAddress.isValid(address)) {
-            errors.invalid("spec.clusterIPs[0]", address, IpValidation.INVALID_MESSAGE);
-        }
-        if (!first.isEmpty() && !first.equals(address)) {
-            errors.invalidValue(
-                    "spec.clusterIPs",
-                    spec.path("clusterIPs"),
-                    "first value must match `clusterIP`");
-        }
-        JsonNode external = spec.path("externalIPs");
-        for (int i = 0; i < external.size(); i++) {
-            String ip = external.get(i).asString("");
-            if (!IpAddress.isValid(ip)) {
-                errors.invalid("spec.externalIPs[" + i + "]", ip, IpValidation.INVALID_MESSAGE);
-            } else {
-                errors.invalid(
-                        "spec.externalIPs[" + i + "]", ip, IpValidation.specialAddressErrors(ip));
-            }
-        }
-    }
-
-    static List<Cause> validateUpdate(ObjectNode service, ObjectNode old) {
+    static List<Cause> validateUpdate(
+            ObjectNode service, ObjectNode old, KubernetesRelease release) {
         var errors = new FieldErrors();
-        errors.addAll(validate(service));
+        errors.addAll(validate(service, release));
+        if (Stream.of(service, old)
+                .allMatch(each -> Json.text(each, "spec", "type").equals("LoadBalancer"))) {
+            Field balancerClass = new Field(service, "", errors).get("spec", "loadBalancerClass");
+            balancerClass.invalidIf(
+                    balancerClass.differsFrom(Field.of(old).get("spec", "loadBalancerClass")),
+                    "may not change once set");
+        }
         String before = Json.text(old, "spec", "clusterIP");
         String after = Json.text(service, "spec", "clusterIP");
         boolean becomesExternal = Json.text(service, "spec", "type").equals("ExternalName");

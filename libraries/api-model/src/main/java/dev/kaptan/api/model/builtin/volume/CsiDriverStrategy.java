@@ -2,7 +2,8 @@ package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.kind.GenerationStrategy;
+import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -13,9 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** The strategy for CSIDrivers, based on upstream's registry/storage/csidriver. */
-public final class CsiDriverStrategy extends GenerationStrategy {
-
-    private static final int MAX_NAME_LENGTH = 63;
+public final class CsiDriverStrategy implements KindStrategy {
 
     /** The minimum {@code expirationSeconds} of a token request. */
     private static final long MIN_TOKEN_EXPIRATION = 600;
@@ -23,9 +22,6 @@ public final class CsiDriverStrategy extends GenerationStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode driver) {
         var errors = new FieldErrors();
-        if (Json.text(driver, "metadata", "name").length() > MAX_NAME_LENGTH) {
-            errors.tooLong("metadata.name", MAX_NAME_LENGTH);
-        }
         for (JsonNode mode : Json.at(driver, "spec", "volumeLifecycleModes")) {
             if (!List.of("Ephemeral", "Persistent").contains(mode.asString(""))) {
                 errors.notSupported(
@@ -47,6 +43,12 @@ public final class CsiDriverStrategy extends GenerationStrategy {
                 errors.duplicate(path + ".audience", audience);
             }
             long seconds = requests.get(i).path("expirationSeconds").asLong(MIN_TOKEN_EXPIRATION);
+            if (seconds > 1L << 32) {
+                errors.invalid(
+                        path + ".expirationSeconds",
+                        seconds,
+                        "may not specify a duration larger than 2^32 seconds");
+            }
             if (seconds < MIN_TOKEN_EXPIRATION) {
                 errors.invalid(
                         path + ".expirationSeconds",
@@ -63,9 +65,15 @@ public final class CsiDriverStrategy extends GenerationStrategy {
         for (String field : List.of("attachRequired", "volumeLifecycleModes")) {
             JsonNode value = Json.at(driver, "spec", field);
             if (!SemanticEquality.isEqual(value, Json.at(old, "spec", field))) {
-                errors.immutable("spec." + field, value);
+                errors.immutable("spec." + field.replace("attach", "attached"), value);
             }
         }
         return errors.causes();
+    }
+
+    /** As upstream, a new driver has no generation. */
+    @Override
+    public void prepareForUpdate(ObjectNode driver, ObjectNode old) {
+        KindStrategySupport.bumpGenerationIfChanged(driver, old);
     }
 }

@@ -4,14 +4,20 @@ import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.StatusStrategy;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.ResourceNames;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The strategy for PersistentVolumeClaims, based on upstream's registry/core/persistentvolumeclaim.
@@ -21,7 +27,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     @Override
     public void prepareForCreate(ObjectNode claim) {
         super.prepareForCreate(claim);
-        Json.ensureObject(claim, "status").put("phase", "Pending");
+        applyDefaults(claim);
         if (claim.get("spec") instanceof ObjectNode spec) {
             PvcDataSourceNormalizer.dropUnknown(spec);
             PvcDataSourceNormalizer.align(spec);
@@ -47,7 +53,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         var errors = new FieldErrors();
         JsonNode spec = claim.path("spec");
         PersistentVolumeClaimValidation.validateSpec(spec, "spec", errors);
-        PvcDataSourceNormalizer.validate(spec, errors);
+
         return errors.causes();
     }
 
@@ -59,6 +65,7 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
     public List<Cause> validateUpdate(ObjectNode claim, ObjectNode old) {
         var errors = new FieldErrors();
         errors.addAll(validateCreate(claim));
+        validateClassUpdate(new Field(claim, "", errors), Field.of(old));
         boolean bound = Json.text(old, "status", "phase").equals("Bound");
         if (!SemanticEquality.isEqual(
                 immutableFields(claim, old, bound), immutableFields(old, old, bound))) {
@@ -66,9 +73,9 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
                     "spec",
                     "spec is immutable after creation except resources.requests and"
                             + " volumeAttributesClassName for bound claims");
-        } else if (bound
-                && shrinks(
-                        requestedStorage(claim), Json.at(old, "status", "capacity", "storage"))) {
+        } else if (shrinks(requestedStorage(claim), requestedStorage(old))
+                && !shrinks(
+                        Json.at(old, "status", "capacity", "storage"), requestedStorage(claim))) {
             errors.forbidden(
                     "spec.resources.requests.storage",
                     "field can not be less than status.capacity");
@@ -89,12 +96,12 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
         if (Json.text(old, "spec", "volumeName").isEmpty()) {
             spec.remove("volumeName");
         }
-        if (!old.path("spec").has("storageClassName") && !bound) {
+        if (!old.path("spec").has("storageClassName")) {
             spec.remove("storageClassName");
         }
         if (bound) {
             spec.remove("volumeAttributesClassName");
-            Json.ensureObject(spec, "resources").remove("requests");
+            Json.ensureObject(spec, "resources", "requests").remove("storage");
         }
         return spec;
     }
@@ -104,5 +111,81 @@ public final class PersistentVolumeClaimStrategy extends StatusStrategy {
                 && !capacity.isMissingNode()
                 && Quantity.parse(desired.asString()).compareTo(Quantity.parse(capacity.asString()))
                         < 0;
+    }
+
+    @Override
+    public void applyDefaults(ObjectNode claim) {
+        ObjectNode status = Json.ensureObject(claim, "status");
+        status.putIfAbsent("phase", status.stringNode("Pending"));
+    }
+
+    @Override
+    public List<Cause> validateStatusUpdate(ObjectNode claim, ObjectNode old) {
+        Field status = Field.of(claim).get("status");
+        for (Field amounts : List.of(status.get("capacity"), status.get("allocatedResources"))) {
+            amounts.keys().stream()
+                    .map(amounts::key)
+                    .forEach(amount ->
+                            amount.invalidIf(
+                                    amount.quantity().signum() < 0,
+                                    "must be a valid resource quantity"));
+        }
+        Field resizes = status.get("allocatedResourceStatuses");
+        for (Field byResource : List.of(status.get("allocatedResources"), resizes)) {
+            byResource
+                    .keys()
+                    .forEach(name ->
+                            status.errors()
+                                    .invalid(
+                                            byResource.path(),
+                                            name,
+                                            ResourceNames.isNative(name) && !name.equals("storage")
+                                                    ? List.of("supported values: \"storage\"")
+                                                    : NameValidation.qualifiedName(name)));
+        }
+        resizes.keys()
+                .forEach(name ->
+                        resizes.key(name)
+                                .reportedAt(resizes.path())
+                                .requireOneOf(
+                                        "ControllerResizeInProgress",
+                                        "ControllerResizeInfeasible",
+                                        "NodeResizePending",
+                                        "NodeResizeInProgress",
+                                        "NodeResizeInfeasible"));
+        return status.causes();
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        Field claim = Field.of(object);
+        return Stream.concat(
+                        PersistentVolumeClaimValidation.annotationWarnings(claim).stream(),
+                        PersistentVolumeClaimValidation.warnings(claim.get("spec")).stream())
+                .toList();
+    }
+
+    /** The annotation is immutable, unless the class moves from it to the field. */
+    private static void validateClassUpdate(Field claim, Field old) {
+        String[] annotation = {
+            "metadata", "annotations", PersistentVolumeClaimValidation.CLASS_ANNOTATION
+        };
+        Field name = claim.get("spec", "storageClassName");
+        boolean isMoved =
+                !old.get("spec", "storageClassName").isSet()
+                        && name.isSet()
+                        && !name.differsFrom(old.get(annotation))
+                        && !claim.get(annotation).isSet();
+        claim.get(annotation)
+                .invalidIf(
+                        !isMoved && !claim.get(annotation).is(old.get(annotation).text()),
+                        "field is immutable");
+        Field attributes = claim.get("spec", "volumeAttributesClassName");
+        if (attributes.isEmpty()
+                && attributes.differsFrom(old.get("spec", "volumeAttributesClassName"))
+                && old.get("status", "currentVolumeAttributesClassName").isSet()) {
+            attributes.forbidden(
+                    "may not be unset when status.currentVolumeAttributesClassName is not nil");
+        }
     }
 }

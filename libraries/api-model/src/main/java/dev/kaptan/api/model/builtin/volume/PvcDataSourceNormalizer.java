@@ -1,13 +1,9 @@
 package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
-import dev.kaptan.api.model.status.FieldErrors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /**
  * Keeps a PersistentVolumeClaim's {@code dataSource} and its successor {@code dataSourceRef} equal,
@@ -50,26 +46,6 @@ final class PvcDataSourceNormalizer {
     private static void copy(ObjectNode spec, String from, String to) {
         if (spec.get(from) instanceof ObjectNode source && !spec.has(to)) {
             spec.set(to, source.deepCopy());
-        }
-    }
-
-    static void validate(JsonNode spec, FieldErrors errors) {
-        boolean elsewhere = !Json.text(spec, NEW, "namespace").isEmpty();
-        if (spec.has(OLD)
-                && spec.has(NEW)
-                && !elsewhere
-                && !SemanticEquality.isEqual(spec.path(OLD), spec.path(NEW))) {
-            errors.invalidValue("spec", "{}", "must match dataSourceRef");
-        }
-        for (String field : List.of(OLD, NEW)) {
-            String kind = Json.text(spec, field, "kind");
-            boolean foreign = !kind.equals("PersistentVolumeClaim");
-            if (spec.has(field) && Json.text(spec, field, "apiGroup").isEmpty() && foreign) {
-                errors.invalid(
-                        "spec." + field,
-                        kind,
-                        "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
-            }
         }
     }
 }

@@ -5,6 +5,10 @@ import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
+import dev.kaptan.api.model.validation.Field;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,6 +21,8 @@ import java.util.Set;
 
 /** The strategy for StorageClasses. */
 public final class StorageClassStrategy implements KindStrategy {
+    private static final int MAX_PARAMETERS = 512;
+    private static final int MAX_PARAMETER_BYTES = 256 * 1024;
 
     private static final KindStrategy IMMUTABLE_FIELDS =
             new ImmutableFieldsStrategy(
@@ -25,6 +31,7 @@ public final class StorageClassStrategy implements KindStrategy {
     @Override
     public List<Cause> validateCreate(ObjectNode storageClass) {
         var errors = new FieldErrors();
+        validateParameters(new Field(storageClass, "", errors).get("parameters"));
         List<ObjectNode> topologies = Json.objectsAt(storageClass, "allowedTopologies");
         var seen = new HashSet<Map<String, Set<String>>>();
         seen.add(Map.of()); // upstream reports a term without expressions as a duplicate
@@ -66,5 +73,25 @@ public final class StorageClassStrategy implements KindStrategy {
         errors.addAll(validateCreate(storageClass));
         errors.addAll(IMMUTABLE_FIELDS.validateUpdate(storageClass, old));
         return errors.causes();
+    }
+
+    static void validateParameters(Field parameters) {
+        parameters.limitItems(MAX_PARAMETERS);
+        parameters.invalidIf(parameters.keys().contains(""), "field can not be empty.");
+        if (parameters.keys().stream()
+                        .mapToLong(key -> key.length() + parameters.key(key).text().length())
+                        .sum()
+                > MAX_PARAMETER_BYTES) {
+            parameters.errors().tooLong(parameters.path(), MAX_PARAMETER_BYTES);
+        }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode storageClass, @Nullable ObjectNode old) {
+        return Field.of(storageClass).get("allowedTopologies").items().stream()
+                .flatMap(term -> term.get("matchLabelExpressions").items().stream())
+                .map(expression -> expression.get("key"))
+                .flatMap(key -> DeprecatedNodeLabels.advice(key.text()).map(key::warning))
+                .toList();
     }
 }

@@ -3,15 +3,18 @@ package dev.kaptan.api.model.builtin.volume;
 import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The strategy for VolumeAttachments, based on upstream's registry/storage/volumeattachment. */
 public final class VolumeAttachmentStrategy extends StatusStrategy {
@@ -19,12 +22,6 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     private static final String SOURCE = "spec.source";
     private static final String ONE_SOURCE =
             "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
-
-    @Override
-    public void prepareForCreate(ObjectNode attachment) {
-        super.prepareForCreate(attachment);
-        Json.ensureObject(attachment, "status").put("attached", false);
-    }
 
     @Override
     public List<Cause> validateCreate(ObjectNode attachment) {
@@ -59,9 +56,13 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
         if (!volume.has("csi")) {
             errors.required(path + ".csi", "has to be specified in the context of inline volumes");
         }
-        if (PersistentVolumeStrategy.source(volume).isEmpty()) {
-            errors.required(path, "must specify a volume type");
-        }
+        var spec = new Field(volume, path, errors);
+        Stream.of("claimRef", "capacity", "nodeAffinity", "storageClassName")
+                .forEach(name ->
+                        spec.get(name)
+                                .forbidIfSet(
+                                        "may not be specified in the context of inline volumes"));
+        PersistentVolumeStrategy.validateSource(spec);
     }
 
     @Override
@@ -71,5 +72,16 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
             errors.immutable("spec", attachment.path("spec"));
         }
         return errors.causes();
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 }

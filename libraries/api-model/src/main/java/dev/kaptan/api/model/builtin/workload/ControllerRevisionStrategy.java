@@ -17,7 +17,7 @@ public final class ControllerRevisionStrategy implements KindStrategy {
     public List<Cause> validateCreate(ObjectNode revision) {
         var errors = new FieldErrors();
         JsonNode data = revision.path("data");
-        if (data.isMissingNode()) {
+        if (!data.isObject()) {
             errors.required("data", "data is mandatory");
         }
         errors.requireNonNegative("revision", revision.path("revision").asLong(0));

@@ -1,10 +1,13 @@
 package dev.kaptan.api.model.builtin.workload;
 
+import dev.kaptan.api.model.builtin.pod.PodWarnings;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.helpers.cron.CronSchedule;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The strategy for CronJobs, based on upstream's registry/batch/cronjob. */
@@ -111,5 +115,14 @@ public final class CronJobStrategy extends SpecStatusStrategy {
         } catch (DateTimeException e) {
             return false;
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode cronJob, @Nullable ObjectNode old) {
+        var warnings =
+                new ArrayList<>(old == null ? PodWarnings.ofWorkloadName(cronJob) : List.of());
+        warnings.addAll(
+                PodWarnings.ofTemplate(cronJob, old, "spec", "jobTemplate", "spec", "template"));
+        return warnings;
     }
 }

@@ -3,6 +3,7 @@ package dev.kaptan.api.model.builtin.workload;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,14 +15,6 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
 
     private static final String ROLLING = "spec.updateStrategy.rollingUpdate";
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
-
-    /** The counters that are always present in the status. */
-    private static final List<String> COUNTS =
-            List.of(
-                    "currentNumberScheduled",
-                    "numberMisscheduled",
-                    "desiredNumberScheduled",
-                    "numberReady");
 
     @Override
     public void applyDefaults(ObjectNode set) {
@@ -56,8 +49,7 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void prepareForCreate(ObjectNode set) {
         super.prepareForCreate(set);
-        ObjectNode status = Json.ensureObject(set, "status");
-        COUNTS.forEach(count -> status.put(count, 0));
+
         setTemplateGeneration(set, Math.max(1, templateGeneration(set)));
     }
 
@@ -79,7 +71,8 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     void validateKindFields(ObjectNode set, FieldErrors errors) {
         JsonNode spec = set.path("spec");
-        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
+        new Field(spec.path("updateStrategy").path("type"), "spec.updateStrategy", errors)
+                .requireOneOf("OnDelete", "RollingUpdate");
         errors.requireNonNegative(
                 "spec.revisionHistoryLimit", spec.path("revisionHistoryLimit").asLong(0));
         if (!Json.text(spec, "updateStrategy", "type").equals("RollingUpdate")) {
@@ -100,10 +93,9 @@ public final class DaemonSetStrategy extends WorkloadStrategy {
         }
     }
 
+    /** The Pods of a DaemonSet have generated names, whatever its own. */
     @Override
-    void validateStatus(ObjectNode set, FieldErrors errors) {
-        COUNTS.forEach(count ->
-                errors.requireNonNegative(
-                        "status." + count, Json.at(set, "status", count).asLong(0)));
+    List<String> nameWarnings(ObjectNode set) {
+        return List.of();
     }
 }

@@ -4,6 +4,7 @@ import dev.kaptan.api.model.builtin.pod.PodTemplateValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.DomainNameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 
@@ -11,6 +12,7 @@ import java.util.List;
 
 /** Validates the spec of a Job or of a CronJob's Job template as upstream does. */
 final class JobSpecValidation {
+    private static final long MAX_FAILURES_OF_LARGE_JOB = 10_000;
 
     private static final long MAX_INDEXED_PARALLELISM = 100_000;
     private static final List<String> POLICIES = List.of("Never", "OnFailure");
@@ -60,6 +62,10 @@ final class JobSpecValidation {
     private static void validateIndexed(JsonNode spec, String path, FieldErrors errors) {
         if (!spec.has("completions")) {
             errors.required(path + ".completions", "when completion mode is Indexed");
+        }
+        if (spec.has("backoffLimitPerIndex")
+                && spec.path("completions").asLong(0) > MAX_INDEXED_PARALLELISM) {
+            validateLargeJob(new Field(spec, path, errors));
         }
         long parallelism = spec.path("parallelism").asLong(0);
         if (parallelism > MAX_INDEXED_PARALLELISM) {
@@ -112,6 +118,17 @@ final class JobSpecValidation {
         } else if (spec.has("podFailurePolicy") && !policy.equals("Never")) {
             errors.invalid(
                     path, policy, "only \"Never\" is supported when podFailurePolicy is specified");
+        }
+    }
+
+    /** Bounds the size of the list of failed indexes (KEP-3850). */
+    private static void validateLargeJob(Field spec) {
+        spec.get("maxFailedIndexes").require();
+        for (Field count : List.of(spec.get("parallelism"), spec.get("maxFailedIndexes"))) {
+            count.invalidIf(
+                    count.number() > MAX_FAILURES_OF_LARGE_JOB,
+                    "must be less than or equal to %d when completions are above %d and used with backoff limit per index"
+                            .formatted(MAX_FAILURES_OF_LARGE_JOB, MAX_INDEXED_PARALLELISM));
         }
     }
 }

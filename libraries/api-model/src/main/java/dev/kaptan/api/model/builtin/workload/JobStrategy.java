@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin.workload;
 
+import dev.kaptan.api.model.builtin.pod.PodWarnings;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
@@ -7,6 +8,8 @@ import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -121,11 +124,14 @@ public final class JobStrategy extends SpecStatusStrategy {
 
     @Override
     public List<Cause> validateStatusUpdate(ObjectNode job, ObjectNode old) {
-        var errors = new FieldErrors();
-        for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
-            errors.requireNonNegative("status." + count, Json.at(job, "status", count).asLong(0));
-        }
-        return errors.causes();
+        return JobStatusValidation.validate(job, old);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode job, @Nullable ObjectNode old) {
+        var warnings = new ArrayList<>(old == null ? PodWarnings.ofWorkloadName(job) : List.of());
+        warnings.addAll(PodWarnings.ofTemplate(job, old, "spec", "template"));
+        return warnings;
     }
 
     @Override

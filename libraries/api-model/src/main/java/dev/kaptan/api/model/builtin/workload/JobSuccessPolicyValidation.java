@@ -55,7 +55,7 @@ final class JobSuccessPolicyValidation {
         if (listed) {
             String text = rule.path("succeededIndexes").asString("");
             try {
-                indexes = countIndexes(text, completions);
+                indexes = JobIndexes.parse(text, completions).count();
             } catch (IllegalArgumentException e) {
                 errors.invalid(
                         path + ".succeededIndexes",
@@ -80,34 +80,5 @@ final class JobSuccessPolicyValidation {
                     "must be less than or equal to %d (the number of indexes in the specified succeededIndexes field)"
                             .formatted(indexes));
         }
-    }
-
-    /** Returns the number of indexes in a list such as {@code 0,2-4}. */
-    private static long countIndexes(String text, long completions) {
-        long count = 0;
-        long last = -1;
-        for (String interval : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-            String[] ends = interval.split("-", 2);
-            long first = parseIndex(ends[0], last, completions);
-            last = ends.length > 1 ? parseIndex(ends[1], first, completions) : first;
-            count += last - first + 1;
-        }
-        return count;
-    }
-
-    private static long parseIndex(String text, long previous, long completions) {
-        if (!text.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException(
-                    "cannot convert string to integer for index: \"" + text + "\"");
-        }
-        long index = Long.parseLong(text);
-        if (index >= completions) {
-            throw new IllegalArgumentException("too large index: \"" + text + "\"");
-        }
-        if (index <= previous) {
-            throw new IllegalArgumentException(
-                    "non-increasing order, previous: %d, current: %d".formatted(previous, index));
-        }
-        return index;
     }
 }

@@ -1,38 +1,44 @@
 package dev.kaptan.api.model.builtin.workload;
 
-import dev.kaptan.api.model.status.FieldErrors;
-
-import tools.jackson.databind.JsonNode;
+import dev.kaptan.api.model.validation.Field;
 
 import java.util.List;
 
-/** Validates the replica counts in a status: none may be negative or exceed the total. */
+/**
+ * Validates the counts in a workload's status: none may be negative, and none may exceed the count
+ * that includes it.
+ */
 final class ReplicaStatusValidation {
+    private static final List<String> PARTS =
+            List.of(
+                    "updatedReplicas",
+                    "readyReplicas",
+                    "availableReplicas",
+                    "fullyLabeledReplicas",
+                    "currentReplicas");
 
     private ReplicaStatusValidation() {}
 
-    static void validate(JsonNode status, FieldErrors errors) {
-        long all = status.path("replicas").asLong(0);
-        errors.requireNonNegative("status.replicas", all);
-        errors.requireNonNegative(
-                "status.observedGeneration", status.path("observedGeneration").asLong(0));
-        for (String field :
-                List.of(
-                        "updatedReplicas",
-                        "readyReplicas",
-                        "availableReplicas",
-                        "fullyLabeledReplicas")) {
-            long count = status.path(field).asLong(0);
-            errors.requireNonNegative("status." + field, count);
-            if (count > all) {
-                errors.invalid("status." + field, count, "cannot be greater than status.replicas");
-            }
-        }
-        if (status.path("availableReplicas").asLong(0) > status.path("readyReplicas").asLong(0)) {
-            errors.invalid(
-                    "status.availableReplicas",
-                    status.path("availableReplicas").asLong(0),
-                    "cannot be greater than readyReplicas");
-        }
+    static void validate(Field status, Field old) {
+        status.keys().stream()
+                .map(status::get)
+                .filter(field -> field.value().isNumber())
+                .forEach(Field::requireNonNegative);
+        PARTS.stream()
+                .map(status::get)
+                .filter(Field::isSet)
+                .forEach(count ->
+                        count.invalidIf(
+                                count.number() > status.get("replicas").number(),
+                                "cannot be greater than status.replicas"));
+        Field available = status.get("availableReplicas");
+        available.invalidIf(
+                available.number() > status.get("readyReplicas").number(),
+                "cannot be greater than readyReplicas");
+        Field collisions = status.get("collisionCount");
+        Field before = old.get("collisionCount");
+        collisions.invalidIf(
+                before.isSet() && (!collisions.isSet() || collisions.number() < before.number()),
+                "cannot be decremented");
     }
 }

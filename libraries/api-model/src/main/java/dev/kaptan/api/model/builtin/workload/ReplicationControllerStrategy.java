@@ -31,12 +31,6 @@ public final class ReplicationControllerStrategy extends WorkloadStrategy {
     }
 
     @Override
-    public void prepareForCreate(ObjectNode object) {
-        super.prepareForCreate(object);
-        Json.ensureObject(object, "status").put("replicas", 0);
-    }
-
-    @Override
     public PropagationPolicy defaultPropagation() {
         return PropagationPolicy.ORPHAN;
     }

@@ -5,11 +5,13 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.Field;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
@@ -54,15 +56,9 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     }
 
     @Override
-    public void prepareForCreate(ObjectNode set) {
-        super.prepareForCreate(set);
-        Json.ensureObject(set, "status").put("replicas", 0).put("availableReplicas", 0);
-    }
-
-    @Override
     void validateKindFields(ObjectNode set, FieldErrors errors) {
         JsonNode spec = set.path("spec");
-        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
+
         String service = spec.path("serviceName").asString("");
         if (!service.isEmpty()) {
             errors.invalid("spec.serviceName", service, NameValidation.dnsLabel(service));
@@ -90,11 +86,18 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
 
     @Override
     List<String> kindWarnings(JsonNode spec) {
-        return spec.path("revisionHistoryLimit").asLong(0) < 0
-                ? List.of(
-                        "spec.revisionHistoryLimit: a negative value retains all historical"
-                                + " revisions; a value >= 0 is recommended")
-                : List.of();
+        var warnings = new ArrayList<String>();
+        for (Field claim : Field.of(spec).reportedAt("spec").get("volumeClaimTemplates").items()) {
+            warnings.addAll(
+                    PersistentVolumeClaimValidation.warnings(
+                            claim.get("spec").reportedAt(claim.path())));
+        }
+        if (spec.path("revisionHistoryLimit").asLong(0) < 0) {
+            warnings.add(
+                    "spec.revisionHistoryLimit: a negative value retains all historical"
+                            + " revisions; a value >= 0 is recommended");
+        }
+        return warnings;
     }
 
     /**

@@ -16,8 +16,9 @@ final class WorkloadSelectorValidation {
 
     static void validate(JsonNode spec, FieldErrors errors) {
         JsonNode selector = spec.path("selector");
-        if (selector.isMissingNode()) {
+        if (!selector.isObject()) {
             errors.required(PATH);
+            validateMatchesTemplate(spec, errors);
             return;
         }
         boolean empty =
@@ -40,7 +41,7 @@ final class WorkloadSelectorValidation {
         errors.addAll(wrong.causes());
         JsonNode labels = Json.at(spec, "template", "metadata", "labels");
         if (wrong.isEmpty()
-                && (selector.isMissingNode() || !LabelSelector.of(selector).matches(labels))) {
+                && (!selector.isObject() || !LabelSelector.of(selector).matches(labels))) {
             errors.invalidValue(
                     "spec.template.metadata.labels",
                     labels.isMissingNode() ? "null" : labels,

@@ -8,6 +8,7 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,6 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         return List.of();
     }
 
-    /** Validates the counts in the status. */
-    void validateStatus(ObjectNode object, FieldErrors errors) {
-        ReplicaStatusValidation.validate(object.path("status"), errors);
-    }
-
     /** Returns the Pod template to validate, including anything that the controller adds to it. */
     JsonNode effectiveTemplate(JsonNode spec) {
         return spec.path("template");
@@ -72,6 +68,7 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
         errors.requireNonNegative("spec.replicas", spec.path("replicas").asLong(0));
         validateSelector(spec, errors);
         validateKindFields(object, errors);
+        errors.requireNonNegative("spec.minReadySeconds", spec.path("minReadySeconds").asLong(0));
         if (spec.path("template").isMissingNode()) {
             errors.required("spec.template");
         } else {
@@ -99,19 +96,15 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
     public final List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         var warnings = new ArrayList<String>();
         if (old == null) {
-            warnings.addAll(PodWarnings.ofName(object));
+            warnings.addAll(nameWarnings(object));
         }
-        if (old == null || generation(object) != generation(old)) {
-            warnings.addAll(
-                    PodWarnings.of(
-                            Json.at(object, "spec", "template", "spec"), "spec.template.spec"));
-        }
+        warnings.addAll(PodWarnings.ofTemplate(object, old, "spec", "template"));
         warnings.addAll(kindWarnings(object.path("spec")));
         return warnings;
     }
 
-    private static long generation(ObjectNode object) {
-        return Json.at(object, "metadata", "generation").asLong(0);
+    List<String> nameWarnings(ObjectNode object) {
+        return PodWarnings.ofWorkloadName(object);
     }
 
     boolean isSelectorImmutable() {
@@ -120,8 +113,8 @@ abstract class WorkloadStrategy extends SpecStatusStrategy {
 
     @Override
     public final List<Cause> validateStatusUpdate(ObjectNode object, ObjectNode old) {
-        var errors = new FieldErrors();
-        validateStatus(object, errors);
-        return errors.causes();
+        Field status = Field.of(object).get("status");
+        ReplicaStatusValidation.validate(status, Field.of(old).get("status"));
+        return status.causes();
     }
 }

@@ -1,4 +1,4 @@
-package dev.kaptan.api.model.builtin.pod;
+package dev.kaptan.api.model.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.api.model.builtin.pod;
+package dev.kaptan.api.model.quota;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quantity.Quantity;

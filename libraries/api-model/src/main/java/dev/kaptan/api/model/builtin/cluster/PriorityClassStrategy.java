@@ -1,0 +1,55 @@
+package dev.kaptan.api.model.builtin.cluster;
+
+import dev.kaptan.api.model.kind.GenerationStrategy;
+import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
+import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The strategy for PriorityClasses. The highest values and the prefix {@code system-} are reserved
+ * for the two built-in classes.
+ */
+public final class PriorityClassStrategy extends GenerationStrategy {
+    private static final long MAX_USER_PRIORITY = 1_000_000_000;
+    private static final Map<String, Long> SYSTEM_CLASSES =
+            Map.of(
+                    "system-cluster-critical",
+                    2_000_000_000L,
+                    "system-node-critical",
+                    2_000_001_000L);
+    private static final KindStrategy IMMUTABLE_FIELDS =
+            new ImmutableFieldsStrategy(List.of("value", "preemptionPolicy"));
+
+    /** As upstream, the generation stays 1. */
+    @Override
+    public void prepareForUpdate(ObjectNode object, ObjectNode old) {}
+
+    @Override
+    public List<Cause> validateCreate(ObjectNode object) {
+        Field priorityClass = Field.of(object);
+        Field name = priorityClass.get("metadata", "name");
+        Field value = priorityClass.get("value");
+        if (!name.text().startsWith("system-")) {
+            if (value.number() > MAX_USER_PRIORITY) {
+                value.forbidden(
+                        "maximum allowed value of a user defined priority is " + MAX_USER_PRIORITY);
+            }
+        } else if (!Long.valueOf(value.number()).equals(SYSTEM_CLASSES.get(name.text()))
+                || priorityClass.get("globalDefault").flag()) {
+            name.forbidden(
+                    "priority class names with 'system-' prefix are reserved for system use only");
+        }
+        return priorityClass.causes();
+    }
+
+    @Override
+    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
+        return IMMUTABLE_FIELDS.validateUpdate(object, old);
+    }
+}

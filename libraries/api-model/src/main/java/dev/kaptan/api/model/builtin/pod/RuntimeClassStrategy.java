@@ -1,0 +1,54 @@
+package dev.kaptan.api.model.builtin.pod;
+
+import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.DeprecatedNodeLabels;
+import dev.kaptan.api.model.validation.Field;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** The strategy for RuntimeClasses, whose overhead and tolerations must be valid in a Pod. */
+public final class RuntimeClassStrategy implements KindStrategy {
+    @Override
+    public List<Cause> validateCreate(ObjectNode object) {
+        Field runtime = Field.of(object);
+        ResourceRequirementsValidation.validateOverhead(
+                runtime.get("overhead", "podFixed").reportedAt("overhead"));
+        Field tolerations = runtime.get("scheduling", "tolerations");
+        tolerations.requireUnique(toleration -> toleration);
+        for (Field toleration :
+                tolerations.reportedAt("scheduling.tolerations.tolerations").items()) {
+            PodSchedulingValidation.validateToleration(
+                    (ObjectNode) toleration.value(), toleration.path(), runtime.errors());
+            toleration.get("effect").checkOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
+            toleration.get("operator").checkOneOf("Equal", "Exists");
+        }
+        return runtime.causes();
+    }
+
+    @Override
+    public List<Cause> validateUpdate(ObjectNode object, ObjectNode old) {
+        Field runtime = Field.of(object);
+        runtime.errors().addAll(validateCreate(object));
+        runtime.get("handler").requireUnchanged(Field.of(old).get("handler"));
+        return runtime.causes();
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        Field selector = Field.of(object).get("scheduling", "nodeSelector");
+        return selector.keys().stream()
+                .flatMap(DeprecatedNodeLabels::advice)
+                .map(selector::warning)
+                .toList();
+    }
+
+    @Override
+    public boolean allowsCreateOnUpdate() {
+        return true;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kaptan.differential.generated;
+
+import dev.kaptan.differential.AcceptedDifferences;
+import dev.kaptan.differential.Difference;
+import dev.kaptan.differential.KaptanControlPlane;
+import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.UpstreamControlPlane;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/** Sends the generated cases to kube-apiserver and to Kaptan. */
+class GeneratedCasesTest {
+    /** All cases take several minutes, so {@code -P integration} runs one in so many. */
+    private static final int SAMPLE = 7;
+
+    @TempDir private Path directory;
+
+    @Test
+    @Tag("integration")
+    void aSampleHasUpstreamsResults() throws Exception {
+        compare(SAMPLE, recording -> {});
+    }
+
+    @Test
+    @Tag("robustness")
+    void allHaveUpstreamsResults() throws Exception {
+        var seen = new HashSet<>();
+        compare(
+                1,
+                recording ->
+                        Recordings.offer(
+                                recording.example().recordingName(),
+                                recording.select(seen).toLines()));
+    }
+
+    /** Kaptan runs one example while upstream runs the next. */
+    private void compare(int sample, Consumer<CaseRecording> recorder) throws Exception {
+        var comparisons = new ArrayList<CompletableFuture<List<Difference>>>();
+        try (var upstream = UpstreamControlPlane.start(directory);
+                var kaptan = new KaptanControlPlane();
+                var thread = Executors.newSingleThreadExecutor()) {
+            var generator = new CaseGenerator(new Schemas(upstream.client()));
+            for (var example : Example.all()) {
+                var cases =
+                        generator.generate(example).stream()
+                                .filter(each ->
+                                        each.edits().isEmpty()
+                                                || Math.floorMod(each.toString().hashCode(), sample)
+                                                        == 0)
+                                .toList();
+                var recording = CaseRecording.run(upstream.client(), example, cases);
+                recorder.accept(recording);
+                comparisons.add(
+                        CompletableFuture.supplyAsync(
+                                () -> recording.compareWith(kaptan.client()), thread));
+            }
+        }
+        AcceptedDifferences.requireExplained(
+                comparisons.stream().flatMap(each -> each.join().stream()).toList());
+    }
+}
