@@ -24,11 +24,12 @@ spec:
       schedulerName: default-scheduler
       securityContext: {}
       terminationGracePeriodSeconds: 30
-  progressDeadlineSeconds: 600
-  replicas: 1
-  revisionHistoryLimit: 10
   strategy:
     type: RollingUpdate
     rollingUpdate:
       maxUnavailable: 25%
       maxSurge: 25%
+  progressDeadlineSeconds: 600
+  replicas: 1
+  revisionHistoryLimit: 10
+status: {}

@@ -67,3 +67,4 @@ spec:
   terminationGracePeriodSeconds: 30
   serviceAccountName: robot
   enableServiceLinks: true
+status: {}

@@ -8,8 +8,8 @@ spec:
   sessionAffinity: ClientIP
   ports:
   - port: 80
-    protocol: TCP
     targetPort: 80
+    protocol: TCP
   - port: 81
     targetPort: http
     name: b
@@ -20,3 +20,5 @@ spec:
   externalTrafficPolicy: Cluster
   internalTrafficPolicy: Cluster
   allocateLoadBalancerNodePorts: true
+status:
+  loadBalancer: {}
