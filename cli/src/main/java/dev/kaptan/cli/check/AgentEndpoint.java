@@ -25,7 +25,8 @@ record AgentEndpoint(String node, URI address) {
             if (status == null
                     || !Readiness.isNodeReady(node)
                     || status.getDaemonEndpoints() == null
-                    || status.getDaemonEndpoints().getKubeletEndpoint() == null) {
+                    || status.getDaemonEndpoints().getKubeletEndpoint() == null
+                    || status.getDaemonEndpoints().getKubeletEndpoint().getPort() == 0) {
                 continue;
             }
             int port = status.getDaemonEndpoints().getKubeletEndpoint().getPort();

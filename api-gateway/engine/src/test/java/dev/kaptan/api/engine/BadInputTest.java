@@ -221,7 +221,10 @@ class BadInputTest {
         assertRejected(
                 call("DELETE", MAPS + "/a", ""), 404, "NotFound", "configmaps \"a\" not found");
         assertRejected(
-                call("PUT", "/apis/apps/v1/namespaces/default/replicasets/a", "{}"),
+                call(
+                        "PUT",
+                        "/apis/apps/v1/namespaces/default/replicasets/a",
+                        "{\"metadata\":{\"name\":\"a\"}}"),
                 404,
                 "NotFound",
                 "replicasets.apps \"a\" not found");

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine;
 import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.authentication.User;
@@ -91,8 +92,8 @@ class KindsTest {
                 "{\"status\":{\"conditions\":[{\"type\":\"Approved\",\"status\":\"True\"}]}}";
         assertThat(cluster.merge(REQUESTS + "/r", approved).path("status").has("conditions"))
                 .isFalse();
-        assertThat(cluster.merge(REQUESTS + "/r/status", approved).path("status").has("conditions"))
-                .isFalse();
+        assertThatThrownBy(() -> cluster.merge(REQUESTS + "/r/status", approved))
+                .hasMessageContaining("updates may not add or modify a condition");
         assertThat(
                         cluster.merge(REQUESTS + "/r/approval", approved)
                                 .path("status")

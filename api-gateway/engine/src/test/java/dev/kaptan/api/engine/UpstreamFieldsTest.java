@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +41,7 @@ class UpstreamFieldsTest {
 
     private static final Path FILES = Path.of("src/test/resources/upstream-objects");
 
-    private final TestServer cluster = new TestServer();
+    private final TestServer cluster = new TestServer(KubernetesRelease.V1_34);
 
     @AfterAll
     void close() {

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.FieldMutations.RecordedResponse;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +52,7 @@ class UpstreamValidationTest {
 
     private static final String SUPPORTED = "supported values: ";
 
-    private final TestServer cluster = new TestServer();
+    private final TestServer cluster = new TestServer(KubernetesRelease.V1_34);
 
     /** An object and the changes to it that were recorded against upstream. */
     record ValidationCase(ObjectNode object, List<RecordedResponse> rows) {

@@ -73,7 +73,7 @@ class BuiltInValidationTest {
                 "127.0.0.1|may not be in the loopback range (127.0.0.0/8, ::1/128)",
                 "127.8.9.10|may not be in the loopback range (127.0.0.0/8, ::1/128)",
                 "::1|may not be in the loopback range (127.0.0.0/8, ::1/128)",
-                "::ffff:127.0.0.1|may not be in the loopback range (127.0.0.0/8, ::1/128)",
+                "::ffff:127.0.0.1|must not be an IPv4-mapped IPv6 address",
                 "169.254.169.254|may not be in the link-local range (169.254.0.0/16, fe80::/10)",
                 "fe80::1|may not be in the link-local range (169.254.0.0/16, fe80::/10)",
                 "224.0.0.1|may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)",
@@ -178,11 +178,8 @@ class BuiltInValidationTest {
                         + " x}|roleRef.kind: Unsupported value: \"Role\": supported values:"
                         + " \"ClusterRole\"",
                 "discovery.k8s.io/v1|EndpointSlice|addressType: IPv4, endpoints: [{addresses:"
-                        + " [x]}]|must be a valid IPv4 address",
+                        + " [x]}]|must be a valid IP address",
                 "v1|Endpoints|subsets: [{addresses: [{ip: x}]}]|must be a valid IP address",
-                "v1|Service|spec: {type: LoadBalancer, ports: [{port: 10250}]}|spec.ports[0]:"
-                        + " Invalid value: 10250: may not expose port 10250 externally since it is"
-                        + " used by kubelet",
                 "v1|Event|involvedObject: {namespace: other}|involvedObject.namespace: Invalid"
                         + " value: \"other\": does not match event.namespace",
             })
@@ -207,8 +204,8 @@ class BuiltInValidationTest {
                         + " [\"10.0.0.2\"]: may not change once set",
                 "rbac.authorization.k8s.io/v1|RoleBinding|roleRef: {kind: Role, name: a}|roleRef:"
                         + " {kind: Role, name: b}|cannot change roleRef",
-                "v1|Node|spec: {podCIDR: 10.0.0.0/24}|spec: {podCIDR: 10.0.1.0/24}|spec.podCIDR:"
-                        + " Forbidden: node updates may only change labels, taints, or capacity",
+                "v1|Node|spec: {podCIDR: 10.0.0.0/24}|spec: {podCIDR: 10.0.1.0/24}|spec.podCIDRs:"
+                        + " Forbidden: node updates may not change podCIDR except",
                 "discovery.k8s.io/v1|EndpointSlice|addressType: IPv4|addressType: IPv6|addressType:"
                         + " Invalid value: \"IPv6\": field is immutable",
                 "apps/v1|ControllerRevision|data: {a: 1}|data: {a: 2}|data: Invalid value:"

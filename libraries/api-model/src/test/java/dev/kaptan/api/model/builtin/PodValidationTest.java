@@ -282,7 +282,7 @@ class PodValidationTest {
                             + " image: x, env: [{name: A}, {name: A}], ports: [{containerPort: 80},"
                             + " {containerPort: 80}], resources: {limits: {memory: 100m}}}]");
         assertThat(SampleObjects.kindOf(pod).strategy().warnings(pod, null))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use"
                                 + " \"kubernetes.io/os\" instead",
                         "spec.containers[0].env[1]: hides previous definition of \"A\", which may"

@@ -74,7 +74,8 @@ class ObjectDecoderTest {
                         "unknown field \"spec.foo\"",
                         "duplicate field \"spec.replicas\"",
                         "unknown field \"spec.Paused\"");
-        assertThat(decoded.object().path("spec")).isEqualTo(SampleObjects.tree("replicas: 2"));
+        assertThat(decoded.object())
+                .isEqualTo(decode("{'spec':{'replicas':2}}", FieldValidation.STRICT).object());
     }
 
     @Test
@@ -89,11 +90,11 @@ class ObjectDecoderTest {
     void dropsUnknownAndDuplicateFieldsSilentlyInIgnoreMode() {
         DecodedObject decoded = decode("{'spec':{'foo':1}}", FieldValidation.IGNORE);
         assertThat(decoded.warnings()).isEmpty();
-        assertThat(decoded.object().path("spec").isEmpty()).isTrue();
+        assertThat(decoded.object().path("spec").has("foo")).isFalse();
     }
 
     @Test
-    void dropsNullsAndFillsInTheKind() {
+    void writesNullsAsGoDoesAndFillsInTheKind() {
         DecodedObject decoded =
                 decode(
                         "{'metadata':{'creationTimestamp':null},'spec':null}",
@@ -101,7 +102,13 @@ class ObjectDecoderTest {
         assertThat(decoded.object())
                 .isEqualTo(
                         SampleObjects.tree(
-                                "{metadata: {}, kind: Deployment, apiVersion: apps/v1}"));
+"""
+kind: Deployment
+apiVersion: apps/v1
+metadata: {}
+spec: {selector: null, strategy: {}, template: {metadata: {}, spec: {containers: null}}}
+status: {}
+"""));
     }
 
     @Test

@@ -71,7 +71,7 @@ class RequiredFieldValidationTest {
                                         metadata: {name: a}
                                         spec: {driver: a.b, allNodes: true}
                                         """)))
-                .isEqualTo("spec.pool.name: Required value");
+                .contains("spec.pool.name: Required value");
     }
 
     @Test

@@ -47,9 +47,9 @@ public record NodeAddress(String name, String host, int port, String nodeHost) {
             throw ApiException.notFound("", "nodes", nodeName);
         }
         ObjectNode node = stored.object();
-        int port =
-                Json.at(node, "status", "daemonEndpoints", "kubeletEndpoint", "Port")
-                        .asInt(DEFAULT_KUBELET_PORT);
+        int reported =
+                Json.at(node, "status", "daemonEndpoints", "kubeletEndpoint", "Port").asInt(0);
+        int port = reported > 0 ? reported : DEFAULT_KUBELET_PORT;
         String agent = Json.text(node, "metadata", "annotations", AGENT_ADDRESS);
         String nodeHost = host(node, nodeName);
         return new NodeAddress(

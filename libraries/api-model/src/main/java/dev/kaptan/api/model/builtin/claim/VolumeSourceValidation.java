@@ -134,7 +134,8 @@ public final class VolumeSourceValidation {
 
     /** Validates the name of a CSI or DRA driver. */
     public static void validateDriverName(Field driver) {
-        driver.checkRequired(name -> NameValidation.dnsSubdomain(name.toLowerCase(Locale.ROOT)));
+        driver.require();
+        driver.check(name -> NameValidation.dnsSubdomain(name.toLowerCase(Locale.ROOT)));
         driver.limitLength(MAX_DRIVER_LENGTH);
     }
 

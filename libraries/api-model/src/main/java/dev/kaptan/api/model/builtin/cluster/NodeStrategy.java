@@ -157,7 +157,7 @@ public final class NodeStrategy implements KindStrategy {
                 spec.get(field)
                         .forbidden(
                                 "node updates may not change %s except from \"\" to valid"
-                                        .formatted(field));
+                                        .formatted(field.replace("CIDRs", "CIDR")));
             }
         }
         if (spec.get("externalID").differsFrom(before.get("externalID"))) {

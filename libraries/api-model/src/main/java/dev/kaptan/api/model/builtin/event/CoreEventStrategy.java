@@ -63,9 +63,9 @@ public final class CoreEventStrategy implements KindStrategy {
                     .invalid(involved.path(), involved.text(), "does not match event.namespace");
         }
         if (isTimed) {
-            event.get("reportingComponent")
-                    .reportedAt(controllerPath)
-                    .checkRequired(NameValidation::qualifiedName);
+            Field controller = event.get("reportingComponent").reportedAt(controllerPath);
+            controller.require();
+            controller.check(NameValidation::qualifiedName);
             Stream.of("reportingInstance", "action", "reason")
                     .map(event::get)
                     .forEach(field -> {
