@@ -358,3 +358,43 @@ spec:
   versionPriority: 1
   insecureSkipTLSVerify: true
   service: {name: none, namespace: default}
+---
+apiVersion: certificates.k8s.io/v1
+kind: ClusterTrustBundle
+metadata: {name: every}
+spec:
+  trustBundle: |
+    -----BEGIN CERTIFICATE-----
+    MIIBOjCB7aADAgECAhQ+vzA3e/o7XTv6sGRzdzUc/RzvDjAFBgMrZXAwEjEQMA4G
+    A1UEAwwHZXhhbXBsZTAgFw0yNjEyMjcxMzU3MDVaGA8yMTI2MTIwMzEzNTcwNVow
+    EjEQMA4GA1UEAwwHZXhhbXBsZTAqMAUGAytlcAMhAJyqVoetW3A4WXOJaPKiSnDM
+    CBZwjW3RbFKsKNt50uF1o1MwUTAdBgNVHQ4EFgQU6IGb0sctnZhkSzJluDrvrAbD
+    DKcwHwYDVR0jBBgwFoAU6IGb0sctnZhkSzJluDrvrAbDDKcwDwYDVR0TAQH/BAUw
+    AwEB/zAFBgMrZXADQQB0Le4IOF+9otZS8QCodREefKxNFwo1pxFOWRp/LXqfXDHl
+    T6w/h0GfZmIwItk+sgtCkZPbRocyQPtJCCavgo0P
+    -----END CERTIFICATE-----
+---
+apiVersion: certificates.k8s.io/v1
+kind: PodCertificateRequest
+metadata: {name: every}
+spec:
+  signerName: example.com/signer
+  podName: every
+  podUID: "1"
+  serviceAccountName: default
+  serviceAccountUID: "2"
+  nodeName: node-1
+  nodeUID: "3"
+  stubPKCS10Request: MIGLMD8CAQAwDDEKMAgGA1UEAwwBeDAqMAUGAytlcAMhAJyqVoetW3A4WXOJaPKiSnDMCBZwjW3RbFKsKNt50uF1oAAwBQYDK2VwA0EAeVHlXPOMrpNai+SeIE8iM2aDDgKHe0A8fYOTCjzCa6DZHhBsCqLlL6/KNGV8PiWT0qVOnPR/q87J5h+uelB+BQ==
+---
+apiVersion: resource.k8s.io/v1
+kind: DeviceTaintRule
+metadata: {name: every}
+spec:
+  taint: {key: example.com/unhealthy, effect: NoSchedule}
+---
+apiVersion: storagemigration.k8s.io/v1
+kind: StorageVersionMigration
+metadata: {name: every}
+spec:
+  resource: {group: "", resource: limitranges}

@@ -9,3 +9,9 @@ types:
   TokenRequestSpec:
     lists:
       audiences: atomic
+unpublished:
+  TokenRequestSpec:
+    fields:
+      attestations: {number: 5, type: AttestationValue, shape: map, description: "The claims that the token is to attest, by name. Alpha."}
+  AttestationValue:
+    wrapsStrings: true

@@ -38,3 +38,7 @@ types:
     enums: {type: [Percent, Pods]}
   MetricTarget:
     enums: {type: [AverageValue, Utilization, Value]}
+unpublished:
+  HorizontalPodAutoscalerCondition:
+    fields:
+      observedGeneration: {number: 6, type: int64, pointer: true, description: The generation of the autoscaler for which the condition was set.}

@@ -21,6 +21,7 @@
 "discovery.k8s.io/v1": io.k8s.api.discovery.v1
 "resource.k8s.io/v1": io.k8s.api.resource.v1
 "flowcontrol.apiserver.k8s.io/v1": io.k8s.api.flowcontrol.v1
+"storagemigration.k8s.io/v1": io.k8s.api.storagemigration.v1
 "meta/v1": io.k8s.apimachinery.pkg.apis.meta.v1
 "resource/": io.k8s.apimachinery.pkg.api.resource
 "intstr/": io.k8s.apimachinery.pkg.util.intstr

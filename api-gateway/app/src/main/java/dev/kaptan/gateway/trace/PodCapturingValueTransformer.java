@@ -21,6 +21,11 @@ public record PodCapturingValueTransformer(ValueTransformer delegate) implements
     }
 
     @Override
+    public boolean isStale(String resource, String key, byte[] stored) {
+        return delegate.isStale(resource, key, stored);
+    }
+
+    @Override
     public @Nullable String pluginFailure() {
         return delegate.pluginFailure();
     }

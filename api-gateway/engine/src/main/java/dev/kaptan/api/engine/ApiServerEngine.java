@@ -19,9 +19,12 @@ import dev.kaptan.api.engine.admission.TaintNodesByCondition;
 import dev.kaptan.api.engine.admission.certificate.CertificateApproval;
 import dev.kaptan.api.engine.admission.certificate.CertificateSigning;
 import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction;
+import dev.kaptan.api.engine.admission.certificate.ClusterTrustBundleAttest;
 import dev.kaptan.api.engine.admission.certificate.CsrConditionTimeDefaulter;
 import dev.kaptan.api.engine.admission.certificate.Pkcs10Validator;
+import dev.kaptan.api.engine.admission.certificate.PodCertificateVerifier;
 import dev.kaptan.api.engine.admission.device.DeviceRequestAdmission;
+import dev.kaptan.api.engine.admission.device.DeviceTaintTimeDefaulter;
 import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
 import dev.kaptan.api.engine.admission.policy.MutatingPolicyAdmission;
 import dev.kaptan.api.engine.admission.policy.ValidatingPolicyAdmission;
@@ -220,7 +223,7 @@ final class ApiServerEngine implements ApiServer {
                         default -> kind;
                     });
         }
-        kinds.addAll(MetricsKinds.all(RULES));
+        kinds.addAll(MetricsKinds.all(release, RULES));
         return new Kinds(release, kinds);
     }
 
@@ -313,6 +316,7 @@ final class ApiServerEngine implements ApiServer {
                         new RuntimeClassAdmission(registry),
                         new CertificateApproval(authorizer),
                         new CertificateSigning(authorizer),
+                        new ClusterTrustBundleAttest(authorizer),
                         new CertificateSubjectRestriction(),
                         new DefaultIngressClass(resources),
                         new MutatingPolicyAdmission(registry, authorizer, () -> serving),
@@ -323,6 +327,8 @@ final class ApiServerEngine implements ApiServer {
                 List.of(
                         new CsrRequesterAdmission(),
                         new CsrConditionTimeDefaulter(config.clock()),
+                        new PodCertificateVerifier(authorizer, config.clock()),
+                        new DeviceTaintTimeDefaulter(config.clock()),
                         new RbacEscalationAdmission(roles),
                         new DeviceRequestAdmission(resources),
                         new TerminatingCrdAdmission(name -> crds.isTerminating(name))));

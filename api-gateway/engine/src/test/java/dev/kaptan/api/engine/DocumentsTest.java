@@ -77,7 +77,7 @@ class DocumentsTest {
 
     @Test
     void reportsItsVersion() {
-        assertThat(Json.text(cluster.get("/version"), "gitVersion")).isEqualTo("v1.36.0+kaptan.1");
+        assertThat(Json.text(cluster.get("/version"), "gitVersion")).isEqualTo("v1.37.0+kaptan.1");
     }
 
     @Test

@@ -106,6 +106,20 @@ class EncryptedObjectsTest {
     }
 
     @Test
+    void anEmptyPatchEncryptsASecretThatWasStoredInPlainText() {
+        store.put(
+                KEY + "old",
+                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"old\",\"namespace\":\"default\"},\"type\":\"Opaque\"}"
+                        .getBytes(ISO_8859_1),
+                0);
+        try (var server = server()) {
+            server.merge(SECRETS + "/old", "{}");
+
+            assertThat(stored("old")).startsWith("k8s:enc:");
+        }
+    }
+
+    @Test
     void twoServersWithTheSameKeysShareSecretsAndNoneOverwritesTheOther() {
         try (var one = server();
                 var other = server()) {

@@ -149,6 +149,7 @@ class ExternalMetricsServerTest {
                         .filter(each ->
                                 Json.text(each, "metadata", "name").equals("metrics.k8s.io"))
                         .flatMap(each -> each.path("versions").valueStream())
+                        .filter(each -> Json.text(each, "version").equals("v1beta1"))
                         .toList();
         assertThat(versions).hasSize(1);
         return versions.getFirst().path("resources").findValuesAsString("singularResource") + "";

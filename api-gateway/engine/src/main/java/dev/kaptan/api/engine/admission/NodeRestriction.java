@@ -23,7 +23,7 @@ import java.util.List;
  */
 public final class NodeRestriction implements AdmissionPlugin {
 
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+    static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String LEASES = "kube-node-lease";
 
     private final ServedResources resources;
@@ -61,6 +61,8 @@ public final class NodeRestriction implements AdmissionPlugin {
                             request,
                             "can only access CSINode with the same name as the requesting node");
             case "resource.k8s.io/resourceslices" -> slice(request, node);
+            case "certificates.k8s.io/podcertificaterequests" ->
+                    new PodCertificateRestriction(resources).validate(request, node);
             default -> {}
         }
     }
@@ -259,6 +261,17 @@ public final class NodeRestriction implements AdmissionPlugin {
         require(references.configMaps().isEmpty(), request, none + "configmaps", node);
         require(references.claims().isEmpty(), request, none + "persistentvolumeclaims", node);
         require(references.deviceClaims().isEmpty(), request, none + "resourceclaims", node);
+        JsonNode volumes = Json.at(pod, "spec", "volumes");
+        require(
+                volumes.findValue("clusterTrustBundle") == null,
+                request,
+                none + "clustertrustbundles",
+                node);
+        require(
+                volumes.findValue("podCertificate") == null,
+                request,
+                none + "podcertificates",
+                node);
     }
 
     private void owner(AdmissionRequest request, ObjectNode owner, String node, String only) {

@@ -219,6 +219,18 @@ public final class ServedResource {
         return toResult(storedResource.put(key, json, expected), object);
     }
 
+    /**
+     * Returns whether an update without changes must still be written, which storage version
+     * migration relies on.
+     */
+    public boolean isStale(String key) {
+        return storedResource.isStale(
+                key,
+                conversion == null
+                        ? kind.apiVersion()
+                        : conversion.group() + "/" + conversion.version());
+    }
+
     /** Deletes an object if its revision is still {@code expected}. */
     public ConditionalWriteResult delete(String key, ObjectNode object, long expected) {
         return toResult(storedResource.delete(key, expected), object);

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.registry;
 import dev.kaptan.api.engine.storage.KeyValueStore.Entry;
 import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.SelectableFieldIndex;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
@@ -165,6 +166,28 @@ final class StoredResource implements AutoCloseable {
         }
         ObjectNode tree = Json.parseObject(json);
         return strategy.coerceStored(tree) ? StoredJsonCodec.toStore(tree) : json;
+    }
+
+    /**
+     * Returns whether rewriting an unchanged object would change its storage version, its stored
+     * fields or its encryption.
+     */
+    boolean isStale(String key, String storageApiVersion) {
+        KindStrategy strategy = versions.getFirst().strategy();
+        boolean custom = strategy.customSchema() != null;
+        Entry entry = custom || storage.values() != ValueTransformer.PLAIN ? get(key) : null;
+        if (entry == null) {
+            return false;
+        }
+        if (storage.values().isStale(resource, key, entry.value())) {
+            return true;
+        }
+        if (!custom) {
+            return false;
+        }
+        ObjectNode tree = Json.parseObject(decrypt(entry));
+        return !Json.text(tree, "apiVersion").equals(storageApiVersion)
+                || strategy.coerceStored(tree);
     }
 
     WriteOutcome put(String key, byte[] json, long expected) {

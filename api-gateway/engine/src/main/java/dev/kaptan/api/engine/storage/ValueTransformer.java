@@ -37,6 +37,11 @@ public interface ValueTransformer {
      */
     byte[] open(String resource, String key, byte[] stored);
 
+    /** Returns whether {@link #seal} would now use another key or provider for a stored value. */
+    default boolean isStale(String resource, String key, byte[] stored) {
+        return false;
+    }
+
     /** Returns the KMS plugins' errors: empty if they are healthy, null if there are no plugins. */
     default @Nullable String pluginFailure() {
         return null;

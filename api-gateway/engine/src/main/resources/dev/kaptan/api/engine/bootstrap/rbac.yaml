@@ -134,6 +134,11 @@ clusterRoles:
   - {apiGroups: [""], resources: [serviceaccounts], verbs: [get]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [get]}
   - {apiGroups: [resource.k8s.io], resources: [resourceslices], verbs: [deletecollection]}
+  - {apiGroups: [certificates.k8s.io], resources: [clustertrustbundles], verbs: [get, list, watch]}
+  - {apiGroups: [certificates.k8s.io], resources: [podcertificaterequests], verbs: [create, get, list, watch]}
+- name: system:cluster-trust-bundle-discovery
+  rules:
+  - {apiGroups: [certificates.k8s.io], resources: [clustertrustbundles], verbs: [get, list, watch]}
 - name: system:node-bootstrapper
   rules:
   - {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [create, get, list, watch]}
@@ -175,6 +180,8 @@ clusterRoles:
   - {apiGroups: [""], resources: [pods/finalizers], verbs: [update]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims, resourceclaims/status], verbs: [get, list, patch, update, watch]}
   - {apiGroups: [coordination.k8s.io], resources: [leasecandidates], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
+  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [create, delete]}
+  - {apiGroups: [resource.k8s.io], resources: [devicetaintrules], verbs: [get, list, watch]}
 - name: system:kube-controller-manager
   rules:
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
@@ -458,6 +465,25 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list, watch]}
   - {apiGroups: [storage.k8s.io], resources: [volumeattributesclasses], verbs: [get, list, update, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+- name: device-taint-eviction-controller
+  rules:
+  - {apiGroups: [""], resources: [pods], verbs: [delete, get, list, watch]}
+  - {apiGroups: [""], resources: [pods/status], verbs: [patch, update]}
+  - {apiGroups: [resource.k8s.io], resources: [deviceclasses, devicetaintrules, resourceclaims, resourceslices], verbs: [get, list, watch]}
+  - {apiGroups: [resource.k8s.io], resources: [devicetaintrules/status], verbs: [patch, update]}
+  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+- name: kube-apiserver-serving-clustertrustbundle-publisher
+  rules:
+  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: [kubernetes.io/kube-apiserver-serving], verbs: [attest]}
+  - {apiGroups: [certificates.k8s.io], resources: [clustertrustbundles], verbs: [create, delete, list, update, watch]}
+  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+- name: podcertificaterequestcleaner
+  rules:
+  - {apiGroups: [certificates.k8s.io], resources: [podcertificaterequests], verbs: [delete, get, list, watch]}
+- name: storage-version-migrator-controller
+  rules:
+  - {apiGroups: ["*"], resources: ["*"], verbs: [list, patch]}
+  - {apiGroups: [storagemigration.k8s.io], resources: [storageversionmigrations/status], verbs: [update]}
 # Controllers that upstream does not have. The controller manager does all listing and watching.
 - name: kaptan-dns-service-controller
   rules:
@@ -560,6 +586,7 @@ clusterRoleBindings:
 - {name: "system:public-info-viewer", role: "system:public-info-viewer", groups: ["system:authenticated", "system:unauthenticated"]}
 - {name: "system:monitoring", role: "system:monitoring", groups: ["system:monitoring"]}
 - {name: "system:service-account-issuer-discovery", role: "system:service-account-issuer-discovery", groups: ["system:serviceaccounts"]}
+- {name: "system:cluster-trust-bundle-discovery", role: "system:cluster-trust-bundle-discovery", groups: ["system:serviceaccounts"]}
 - {name: "system:node-proxier", role: "system:node-proxier", users: ["system:kube-proxy"]}
 - {name: "system:node", role: "system:node"}
 - {name: "kaptan:node-network", role: "kaptan:node-network", groups: ["system:nodes"]}

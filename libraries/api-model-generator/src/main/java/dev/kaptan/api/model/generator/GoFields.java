@@ -27,7 +27,11 @@ final class GoFields {
     private final Map<String, Encoding> byField = new HashMap<>();
     private final Map<String, ObjectNode> definitions;
 
-    GoFields(Path table, Map<String, ObjectNode> definitions) {
+    /**
+     * @param more further lines in the format of the table
+     */
+    GoFields(Path table, List<String> more, Map<String, ObjectNode> definitions) {
+        more.forEach(this::read);
         this.definitions = definitions;
         try {
             Files.readAllLines(table).stream()

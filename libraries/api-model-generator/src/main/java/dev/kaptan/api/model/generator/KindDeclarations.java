@@ -22,12 +22,14 @@ import java.util.Map;
  * @param packages the upstream Go package of each {@code group/version}, in discovery order
  * @param kinds the kind declarations, in discovery order
  * @param types the {@link SchemaOverlay} entries, by full OpenAPI definition name
+ * @param unpublished the {@link UnpublishedTypes} entries, by full OpenAPI definition name
  * @param references the descriptions of {@code $ref} fields
  */
 record KindDeclarations(
         Map<String, String> packages,
         List<ObjectNode> kinds,
         Map<String, ObjectNode> types,
+        Map<String, ObjectNode> unpublished,
         ReferenceFieldDescriptions references) {
 
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -39,6 +41,7 @@ record KindDeclarations(
                 .forEach(entry -> packages.put(entry.getKey(), entry.getValue().asString()));
         var kinds = new ArrayList<ObjectNode>();
         var types = new LinkedHashMap<String, ObjectNode>();
+        var unpublished = new LinkedHashMap<String, ObjectNode>();
         for (Path file : files(folder)) {
             ObjectNode content = parse(file);
             String goPackage = packageOf(packages, content, file);
@@ -48,13 +51,16 @@ record KindDeclarations(
                             types.put(
                                     goPackage + "." + entry.getKey(),
                                     (ObjectNode) entry.getValue()));
+            content.path("unpublished")
+                    .forEachEntry((name, type) ->
+                            unpublished.put(goPackage + "." + name, (ObjectNode) type));
             if (content.has("kind")) {
                 kinds.add(content);
             }
         }
         kinds.sort(discoveryOrder(new ArrayList<>(packages.keySet())));
         return new KindDeclarations(
-                packages, kinds, types, ReferenceFieldDescriptions.read(folder));
+                packages, kinds, types, unpublished, ReferenceFieldDescriptions.read(folder));
     }
 
     private static String packageOf(Map<String, String> packages, ObjectNode content, Path file) {
@@ -117,7 +123,7 @@ record KindDeclarations(
         ArrayNode index = JsonNodeFactory.instance.arrayNode();
         for (ObjectNode kind : kinds) {
             ObjectNode entry = kind.deepCopy();
-            entry.remove(List.of("types", "package", "model"));
+            entry.remove(List.of("types", "unpublished", "package", "model"));
             entry.put("definition", goPackage(kind) + "." + kind.path("kind").asString());
             index.add(entry);
         }

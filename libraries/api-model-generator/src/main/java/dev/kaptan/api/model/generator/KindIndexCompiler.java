@@ -45,7 +45,10 @@ public final class KindIndexCompiler {
     static void compile(Path declarations, Path protobuf, Path output) {
         var input = KindDeclarations.read(declarations);
         var definitions = new OpenApiDefinitionCompiler(input).compile();
-        var goFields = new GoFields(declarations.resolve("go-fields.txt"), definitions);
+        var unpublished = new UnpublishedTypes(input);
+        var goFields =
+                new GoFields(
+                        declarations.resolve("go-fields.txt"), unpublished.goFields(), definitions);
         definitions.forEach((name, schema) ->
                 goFields.describe(
                         name,
@@ -57,9 +60,9 @@ public final class KindIndexCompiler {
         definitions.forEach((name, definition) ->
                 write(output.resolve("definitions").resolve(name + ".json"), definition));
         Path messages = output.resolve("messages");
-        new ProtobufMessageCompiler(definitions, goFields)
-                .compile()
-                .forEach((name, message) -> write(messages.resolve(name + ".json"), message));
+        var compiled = new ProtobufMessageCompiler(definitions, goFields).compile();
+        unpublished.addMessages(compiled, goFields);
+        compiled.forEach((name, message) -> write(messages.resolve(name + ".json"), message));
         KindDeclarations.parse(protobuf.resolve("messages.yaml"))
                 .properties()
                 .forEach(message ->

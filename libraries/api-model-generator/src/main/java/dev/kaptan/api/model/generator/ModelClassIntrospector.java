@@ -121,7 +121,7 @@ final class ModelClassIntrospector {
         };
     }
 
-    private static ObjectNode typed(String type, String format) {
+    static ObjectNode typed(String type, String format) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         if (!format.isEmpty()) {
             json.put("format", format);

@@ -25,12 +25,14 @@ final class OpenApiDefinitionCompiler {
 
     private final KindDeclarations declarations;
     private final OpenApiDefinitionNames names;
+    private final UnpublishedTypes unpublished;
     private final Deque<Task> tasks = new ArrayDeque<>();
     private final Set<String> seen = new HashSet<>();
     private final Map<String, ObjectNode> definitions = new TreeMap<>();
 
     OpenApiDefinitionCompiler(KindDeclarations declarations) {
         this.declarations = declarations;
+        this.unpublished = new UnpublishedTypes(declarations);
         this.names =
                 new OpenApiDefinitionNames(
                         declarations.types().keySet(), List.of(META, "io.k8s.api.core.v1"));
@@ -43,6 +45,7 @@ final class OpenApiDefinitionCompiler {
             definitions.put(task.name(), definition(task));
         }
         declarations.types().forEach(this::addInlineSchema);
+        unpublished.addDefinitions(definitions);
         addGroupVersionKinds();
         definitions.forEach(this::describeReferences);
         return definitions;
@@ -73,6 +76,9 @@ final class OpenApiDefinitionCompiler {
     private void addRoots(ObjectNode kind) {
         String goPackage = declarations.goPackage(kind);
         String name = kind.path("kind").asString();
+        if (unpublished.isKind(goPackage + "." + name)) {
+            return;
+        }
         String model = kind.path("model").asString(modelName(kind, name));
         addRoot(model, goPackage + "." + name);
         if (kind.path("verbs").isMissingNode() || contains(kind, "list")) {

@@ -90,7 +90,7 @@ final class SchemaOverlay {
         }
     }
 
-    private static void list(ObjectNode property, JsonNode rule) {
+    static void list(ObjectNode property, JsonNode rule) {
         if (rule.isString()) {
             property.put("x-kubernetes-list-type", rule.asString());
             return;

@@ -75,7 +75,9 @@ final class JsonToProtobufWriter {
             json.nextToken();
             out.open(number);
             out.text(1, key);
-            writeValue(2, field);
+            if (json.currentToken() != JsonToken.VALUE_NULL) {
+                writeValue(2, field);
+            }
             out.close();
         }
     }

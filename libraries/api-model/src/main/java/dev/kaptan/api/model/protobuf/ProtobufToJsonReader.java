@@ -89,6 +89,9 @@ final class ProtobufToJsonReader {
     }
 
     private static JsonNode zero(MessageField field) {
+        if (field.message().endsWith(".Time")) {
+            return JSON.nullNode();
+        }
         return field.type() == FieldType.MESSAGE ? JSON.objectNode() : JSON.stringNode("");
     }
 

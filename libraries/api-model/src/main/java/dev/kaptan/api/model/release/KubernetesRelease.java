@@ -11,7 +11,7 @@ public enum KubernetesRelease {
     V1_37(37);
 
     /** The release of a cluster that specifies none. */
-    public static final KubernetesRelease DEFAULT = V1_36;
+    public static final KubernetesRelease DEFAULT = V1_37;
 
     private final int minor;
 

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.release;
 
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.schema.Schema;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -68,6 +69,9 @@ public final class ReleaseApi {
         if (definition.get("properties") instanceof ObjectNode properties) {
             Set<String> absent = absentFields.getOrDefault(name, Set.of());
             properties.remove(absent);
+            if (definition.get(Schema.ZERO_VALUES) instanceof ObjectNode zeroValues) {
+                zeroValues.remove(absent);
+            }
             if (definition.get("required") instanceof ArrayNode required) {
                 required.removeIf(field -> absent.contains(field.asString()));
             }

@@ -3,6 +3,7 @@ package dev.kaptan.api.model.table;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
@@ -42,12 +43,32 @@ final class PolicyAndMiscCells {
                             "bindingParameters", CellFunction.text(PolicyAndMiscCells::parameters)),
                     Map.entry("requestDuration", CellFunction.text(PolicyAndMiscCells::duration)),
                     Map.entry("requestCondition", CellFunction.text(PolicyAndMiscCells::condition)),
+                    Map.entry(
+                            "podCertificateState",
+                            CellFunction.text(request ->
+                                    request.at("/status/conditions/0/type").asString("Pending"))),
+                    Map.entry(
+                            "migratedResource",
+                            CellFunction.text(PolicyAndMiscCells::migratedResource)),
+                    Map.entry(
+                            "taintAge",
+                            (rule, now) ->
+                                    JsonNodeFactory.instance.stringNode(
+                                            HumanDuration.since(
+                                                    Json.text(rule, "spec", "taint", "timeAdded"),
+                                                    now))),
                     Map.entry("flowLacksLevel", CellFunction.text(PolicyAndMiscCells::dangling)),
                     Map.entry(
                             "resourceClaimState",
                             CellFunction.text(PolicyAndMiscCells::claimState)));
 
     private PolicyAndMiscCells() {}
+
+    private static String migratedResource(ObjectNode migration) {
+        String group = Json.text(migration, "spec", "resource", "group");
+        return Json.text(migration, "spec", "resource", "resource")
+                + (group.isEmpty() ? "" : "." + group);
+    }
 
     private static CellFunction size(String field) {
         return CellFunction.number(each -> Json.at(each, "spec", field).size());

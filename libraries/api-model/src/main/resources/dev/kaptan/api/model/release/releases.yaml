@@ -10,6 +10,7 @@ releases:
       apiextensions.v1.CustomResourceDefinitionStatus: [observedGeneration]
       core.v1.NodeStatus: [declaredFeatures]
       core.v1.PodCertificateProjection: [userAnnotations]
+      core.v1.PodSpec: [workloadRef]
       core.v1.PodStatus: [allocatedResources, resources]
       storage.v1.CSIDriverSpec: [serviceAccountTokenInSecrets]
   "1.36":
@@ -25,10 +26,59 @@ releases:
       resource.v1.Device: [nodeAllocatableResourceMappings]
       resource.v1.DeviceAttribute: [bools, ints, strings, versions]
       storage.v1.CSIDriverSpec: [preventPodSchedulingIfMissing]
+    removed:
+      core.v1.PodSpec: [workloadRef]
+  "1.37":
+    kinds:
+    - certificates.v1.ClusterTrustBundle
+    - certificates.v1.PodCertificateRequest
+    - resource.v1.DeviceTaintRule
+    - storagemigration.v1.StorageVersionMigration
+    added:
+      authentication.v1.TokenRequestSpec: [attestations]
+      autoscaling.v2.HorizontalPodAutoscalerCondition: [observedGeneration]
+      batch.v1.JobSpec: [scheduling]
+      core.v1.ClusterTrustBundleProjection: [user]
+      core.v1.ConfigMapVolumeSource: [defaultUser]
+      core.v1.DownwardAPIVolumeFile: [user]
+      core.v1.DownwardAPIVolumeSource: [defaultUser]
+      core.v1.EmptyDirVolumeSource: [mode]
+      core.v1.GRPCAction: [mode]
+      core.v1.HTTPGetAction: [protocol]
+      core.v1.KeyToPath: [user]
+      core.v1.NodeAllocatableResourceClaimStatus: [mapping, overhead]
+      core.v1.NodeSpec: [podPreemptionPolicy]
+      core.v1.PersistentVolumeClaimStatus: [healthStatus]
+      core.v1.PodCertificateProjection: [user]
+      core.v1.PodSpec: [evictionResponders]
+      core.v1.PodStatus: [volumeHealth]
+      core.v1.ProjectedVolumeSource: [defaultUser]
+      core.v1.SecretVolumeSource: [defaultUser]
+      core.v1.ServiceAccountTokenProjection: [user]
+      core.v1.VolumeMount: [bindMountOptions]
+      resource.v1.Device: [nodeAllocatableResources]
+      resource.v1.DeviceRequestAllocationResult: [skipNodeOperations]
+      resource.v1.ResourceSliceSpec: [partitionTypeAttribute, skipNodeOperations]
+      storage.v1.CSINode: [status]
+    removed:
+      core.v1.NodeAllocatableResourceClaimStatus: [resources]
+      resource.v1.Device: [nodeAllocatableResourceMappings]
 
 # The fields of each FeatureGate. A release that does not enable the gate knows these fields, but
 # drops them from the objects that it stores.
 gates:
+  API_SERVER_WEBHOOK_AUTHENTICATION_TOKEN:
+    authentication.v1.TokenRequestSpec: [attestations]
+  ATOMIC_WRITE_VOLUME_USER_FIELDS:
+    core.v1.ClusterTrustBundleProjection: [user]
+    core.v1.ConfigMapVolumeSource: [defaultUser]
+    core.v1.DownwardAPIVolumeFile: [user]
+    core.v1.DownwardAPIVolumeSource: [defaultUser]
+    core.v1.KeyToPath: [user]
+    core.v1.PodCertificateProjection: [user]
+    core.v1.ProjectedVolumeSource: [defaultUser]
+    core.v1.SecretVolumeSource: [defaultUser]
+    core.v1.ServiceAccountTokenProjection: [user]
   CLUSTER_TRUST_BUNDLE_PROJECTION:
     core.v1.VolumeProjection: [clusterTrustBundle]
   CONTAINER_RESTART_RULES:
@@ -41,6 +91,10 @@ gates:
   CRD_OBSERVED_GENERATION_TRACKING:
     apiextensions.v1.CustomResourceDefinitionCondition: [observedGeneration]
     apiextensions.v1.CustomResourceDefinitionStatus: [observedGeneration]
+  CSI_VOLUME_HEALTH:
+    core.v1.PersistentVolumeClaimStatus: [healthStatus]
+    core.v1.PodStatus: [volumeHealth]
+    storage.v1.CSINodeStatus: [storageHealth]
   DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS:
     apps.v1.DeploymentStatus: [terminatingReplicas]
     apps.v1.ReplicaSetStatus: [terminatingReplicas]
@@ -65,14 +119,27 @@ gates:
     resource.v1.DeviceAttribute: [bools, ints, strings, versions]
   DRA_NODE_ALLOCATABLE_RESOURCES:
     core.v1.PodStatus: [nodeAllocatableResourceClaimStatuses]
-    resource.v1.Device: [nodeAllocatableResourceMappings]
+    resource.v1.Device: [nodeAllocatableResourceMappings, nodeAllocatableResources]
+  DRA_OPTIONAL_NODE_OPERATIONS:
+    resource.v1.DeviceRequestAllocationResult: [skipNodeOperations]
+    resource.v1.ResourceSliceSpec: [skipNodeOperations]
   DRA_PARTITIONABLE_DEVICES:
     resource.v1.Device: [allNodes, consumesCounters, nodeName, nodeSelector]
     resource.v1.ResourceSliceSpec: [perDeviceNodeSelection, sharedCounters]
+  DRA_PARTITIONABLE_DEVICES_TYPE:
+    resource.v1.ResourceSliceSpec: [partitionTypeAttribute]
+  EMPTY_DIR_VOLUME_MODE:
+    core.v1.EmptyDirVolumeSource: [mode]
   ENV_FILES:
     core.v1.EnvVarSource: [fileKeyRef]
+  EVICTION_REQUEST_API:
+    core.v1.PodSpec: [evictionResponders]
   GENERIC_WORKLOAD:
-    core.v1.PodSpec: [schedulingGroup]
+    core.v1.PodSpec: [schedulingGroup, workloadRef]
+  GRPC_CONTAINER_PROBE_TLS:
+    core.v1.GRPCAction: [mode]
+  H2C_CONTAINER_PROBE:
+    core.v1.HTTPGetAction: [protocol]
   HOSTNAME_OVERRIDE:
     core.v1.PodSpec: [hostnameOverride]
   HPA_CONFIGURABLE_TOLERANCE:
@@ -81,6 +148,8 @@ gates:
     core.v1.VolumeMountStatus: [volumeStatus]
   IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING:
     core.v1.PodStatus: [allocatedResources, resources]
+  IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION:
+    core.v1.NodeSpec: [podPreemptionPolicy]
   MAX_UNAVAILABLE_STATEFUL_SET:
     apps.v1.RollingUpdateStatefulSetStrategy: [maxUnavailable]
   MUTABLE_CSI_NODE_ALLOCATABLE_COUNT:
@@ -92,5 +161,9 @@ gates:
     core.v1.VolumeProjection: [podCertificate]
   RESOURCE_HEALTH_STATUS:
     core.v1.ContainerStatus: [allocatedResourcesStatus]
+  VOLUME_BIND_MOUNT_OPTIONS:
+    core.v1.VolumeMount: [bindMountOptions]
   VOLUME_LIMIT_SCALING:
     storage.v1.CSIDriverSpec: [preventPodSchedulingIfMissing]
+  WORKLOAD_WITH_JOB:
+    batch.v1.JobSpec: [scheduling]

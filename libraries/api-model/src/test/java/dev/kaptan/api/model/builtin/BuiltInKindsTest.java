@@ -22,7 +22,7 @@ class BuiltInKindsTest {
     void groupsComeInUpstreamsOrder() {
         assertThat(kinds.groups())
                 .startsWith("", "apiregistration.k8s.io", "apps", "events.k8s.io")
-                .endsWith("flowcontrol.apiserver.k8s.io");
+                .endsWith("flowcontrol.apiserver.k8s.io", "storagemigration.k8s.io");
         assertThat(kinds.versions("apps")).containsExactly("v1");
     }
 

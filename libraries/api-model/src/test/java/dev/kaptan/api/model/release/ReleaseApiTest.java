@@ -54,6 +54,20 @@ class ReleaseApiTest {
         }
     }
 
+    @Test
+    void aFieldIsUnknownFromTheReleaseThatRemovedIt() {
+        for (var entry : DECLARATIONS.path("releases").properties()) {
+            var removal = KubernetesRelease.parse(entry.getKey());
+            ReleaseApi.forEachField(
+                    entry.getValue().path("removed"),
+                    (type, field) ->
+                            assertThat(releasesWith(type, field))
+                                    .as(type + "." + field)
+                                    .isNotEmpty()
+                                    .noneMatch(release -> release.isAtLeast(removal)));
+        }
+    }
+
     private static boolean serves(KubernetesRelease release, String type) {
         return BuiltInKinds.kinds(release).all().stream()
                 .anyMatch(kind -> kind.definition().equals(ReleaseApi.definition(type)));

@@ -33,13 +33,16 @@ record SignerPermissionChecker(Authorizer authorizer) {
     void require(AdmissionRequest request, String verb) {
         var old = request.old();
         String signer = old == null ? "" : Json.text(old, "spec", "signerName");
-        String domain = signer.substring(0, Math.max(signer.indexOf('/'), 0));
-        if (!isAllowed(request.user(), verb, signer)
-                && !isAllowed(request.user(), verb, domain + "/*")) {
+        if (!allows(request.user(), verb, signer)) {
             throw request.forbidden(
                     "user not permitted to %s requests with signerName \"%s\""
                             .formatted(verb, signer));
         }
+    }
+
+    boolean allows(User user, String verb, String signer) {
+        String domain = signer.substring(0, Math.max(signer.indexOf('/'), 0));
+        return isAllowed(user, verb, signer) || isAllowed(user, verb, domain + "/*");
     }
 
     private boolean isAllowed(User user, String verb, String signer) {

@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.validation.ResourceNames;
 import dev.kaptan.cel.device.DeviceSelector;
 import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
 
@@ -56,11 +57,21 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
         }
     }
 
-    /** Validates a DeviceClass's selectors, unless the update leaves them unchanged. */
+    /**
+     * Validates a DeviceClass's extended resource, and its selectors unless the update leaves them
+     * unchanged.
+     */
     private static void deviceClass(AdmissionRequest request, JsonNode spec, FieldErrors errors) {
         ObjectNode old = request.old();
         if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
             selectors(spec, "spec", errors);
+        }
+        String resource = Json.text(spec, "extendedResourceName");
+        if (spec.has("extendedResourceName") && !ResourceNames.isExtended(resource)) {
+            errors.invalid(
+                    "spec.extendedResourceName",
+                    resource,
+                    "must be a valid extended resource name");
         }
     }
 

@@ -3,7 +3,11 @@ package dev.kaptan.api.engine.authorization.node;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
+import dev.kaptan.api.model.json.Json;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,6 +27,7 @@ public final class NodeAuthorizer implements Authorizer {
     private final PodsOnNode pods;
     private final VolumesOnNode volumes;
     private final NodeResourceSlices slices;
+    private final @Nullable ServedResource certificateRequests;
     private final Predicate<RequestInfo> general;
 
     /**
@@ -35,6 +40,8 @@ public final class NodeAuthorizer implements Authorizer {
         this.pods = new PodsOnNode(resources);
         this.volumes = new VolumesOnNode(resources, pods);
         this.slices = new NodeResourceSlices(resources);
+        this.certificateRequests =
+                resources.find("certificates.k8s.io", "v1", "podcertificaterequests");
         this.general = general;
     }
 
@@ -70,6 +77,7 @@ public final class NodeAuthorizer implements Authorizer {
                     getOnly(node, request, volumes.attachedTo(node, request.name()));
             case "resource.k8s.io/resourceclaims" -> deviceClaim(node, request);
             case "resource.k8s.io/resourceslices" -> slice(node, request);
+            case "certificates.k8s.io/podcertificaterequests" -> certificateRequest(node, request);
             case "/serviceaccounts" -> account(node, request);
             case "/pods" -> pod(node, request);
             case "/nodes" -> node(node, request);
@@ -156,6 +164,35 @@ public final class NodeAuthorizer implements Authorizer {
                             "only the following verbs are allowed for a ResourceSlice: get, watch,"
                                     + " list, create, update, patch, delete, deletecollection");
         };
+    }
+
+    /**
+     * Every create is allowed here, because {@code NodeRestriction} checks the Pod and the node.
+     */
+    private Decision certificateRequest(String node, RequestInfo request) {
+        if (!request.subresource().isEmpty()) {
+            return noOpinion(
+                    "nodes may not access the status subresource of PodCertificateRequests");
+        }
+        return switch (request.verb()) {
+            case "create" -> ALLOWED;
+            case "get" -> allowIfRelated(node, isCertificateRequestOf(node, request));
+            case "list", "watch" ->
+                    allowIf(
+                            request.selects("spec.nodeName", node),
+                            "can only list/watch podcertificaterequests with nodeName field"
+                                    + " selector");
+            default -> noOpinion("nodes may not " + request.verb() + " podcertificaterequests");
+        };
+    }
+
+    private boolean isCertificateRequestOf(String node, RequestInfo request) {
+        var stored =
+                certificateRequests == null
+                        ? null
+                        : certificateRequests.read(
+                                certificateRequests.key(request.namespace(), request.name()));
+        return stored != null && Json.text(stored.object(), "spec", "nodeName").equals(node);
     }
 
     private static Decision getOnly(String node, RequestInfo request, boolean used) {

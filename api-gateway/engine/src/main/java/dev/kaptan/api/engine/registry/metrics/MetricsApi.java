@@ -47,6 +47,7 @@ public final class MetricsApi {
         Kind kind = resource.kind();
         var format = OutputFormat.negotiate(kind, request);
         var items = items(kind.namespaced() ? pods : nodes, request);
+        items.forEach(item -> item.put("apiVersion", kind.apiVersion()));
         boolean one = !request.info().name().isEmpty();
         if (one && items.isEmpty()) {
             throw notFound(kind, request);
@@ -143,7 +144,7 @@ public final class MetricsApi {
         String time = measured.at().truncatedTo(ChronoUnit.SECONDS).toString();
         ObjectNode item = Json.object();
         item.put("kind", kind);
-        item.put("apiVersion", MetricsKinds.GROUP + "/" + MetricsKinds.VERSION);
+
         ObjectNode metadata = item.putObject("metadata").put("name", MetadataFields.name(object));
         if (!MetadataFields.namespace(object).isEmpty()) {
             metadata.put("namespace", MetadataFields.namespace(object));

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.registry.metrics;
 import dev.kaptan.api.engine.extension.crd.VirtualKindFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -12,7 +13,6 @@ import java.util.List;
 /** Defines the NodeMetrics and PodMetrics kinds, which upstream's published model lacks. */
 public final class MetricsKinds {
     static final String GROUP = "metrics.k8s.io";
-    static final String VERSION = "v1beta1";
 
     private static final String USAGE =
             """
@@ -30,18 +30,26 @@ public final class MetricsKinds {
 
     private MetricsKinds() {}
 
-    public static List<Kind> all(ValidationRuleCompiler rules) {
+    public static List<Kind> all(KubernetesRelease release, ValidationRuleCompiler rules) {
+        var versions =
+                release.isAtLeast(KubernetesRelease.V1_37)
+                        ? List.of("v1", "v1beta1")
+                        : List.of("v1beta1");
+        return versions.stream().flatMap(version -> of(version, rules).stream()).toList();
+    }
+
+    private static List<Kind> of(String version, ValidationRuleCompiler rules) {
         return List.of(
                 VirtualKindFactory.of(
                         GROUP,
-                        VERSION,
+                        version,
                         names("NodeMetrics", "nodes"),
                         false,
                         schema("\"usage\": " + USAGE),
                         rules),
                 VirtualKindFactory.of(
                         GROUP,
-                        VERSION,
+                        version,
                         names("PodMetrics", "pods"),
                         true,
                         schema(

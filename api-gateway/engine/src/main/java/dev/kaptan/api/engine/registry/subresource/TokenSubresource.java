@@ -18,6 +18,8 @@ import dev.kaptan.api.engine.storage.object.UidGenerator;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.release.DisabledFields;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 
@@ -51,6 +53,7 @@ public final class TokenSubresource {
     private final Kind requestKind;
     private final ServiceAccountTokenService tokens;
     private final SubresourceCreateAdmission admission;
+    private final KubernetesRelease release;
     private final Clock clock;
     private final RandomGenerator random;
 
@@ -65,6 +68,7 @@ public final class TokenSubresource {
         this.requestKind =
                 Objects.requireNonNull(
                         resources.kinds().byKind("authentication.k8s.io", "v1", "TokenRequest"));
+        this.release = resources.kinds().release();
         this.tokens = tokens;
         this.clock = clock;
         this.random = random;
@@ -76,6 +80,7 @@ public final class TokenSubresource {
         ObjectNode account = require(serviceAccounts, info.namespace(), info.name());
         DecodedObject decoded = RequestBodyDecoder.object(requestKind, request);
         ObjectNode body = decoded.object();
+        DisabledFields.drop(release, requestKind.schema(), body, null);
         WriteTarget target = WriteTarget.of(serviceAccounts, request);
         applyDefaults(body);
         List<String> warnings = admission.admit(target, decoded, this::applyDefaults);

@@ -194,7 +194,7 @@ final class WriteSteps {
         ServedResource resource = target.resource();
         ObjectNode object = pendingWrite.object();
         StoredObject old = pendingWrite.old();
-        if (old != null && object.equals(old.object())) {
+        if (old != null && object.equals(old.object()) && !resource.isStale(target.key())) {
             return new ConditionalWriteResult.Done(old);
         }
         if (target.dryRun()) {

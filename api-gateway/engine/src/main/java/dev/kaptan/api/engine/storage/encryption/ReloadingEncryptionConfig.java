@@ -133,7 +133,7 @@ public final class ReloadingEncryptionConfig implements ValueTransformer {
         return current.rules().of(resource).writer() != null;
     }
 
-    /** Returns whether the value needs re-encryption under the current configuration. */
+    @Override
     public boolean isStale(String resource, String key, byte[] stored) {
         return current.rules().of(resource).isStale(key, stored);
     }

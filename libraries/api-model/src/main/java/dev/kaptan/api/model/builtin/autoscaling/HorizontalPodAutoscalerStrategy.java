@@ -1,7 +1,10 @@
 package dev.kaptan.api.model.builtin.autoscaling;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -13,6 +16,12 @@ import java.util.List;
 public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
 
     private static final int PERIOD_SECONDS = 15;
+
+    private final KubernetesRelease release;
+
+    public HorizontalPodAutoscalerStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     @Override
     public void applyDefaults(ObjectNode autoscaler) {
@@ -67,16 +76,27 @@ public final class HorizontalPodAutoscalerStrategy extends StatusStrategy {
     @Override
     public void prepareForCreate(ObjectNode autoscaler) {
         autoscaler.putObject("status");
+        if (release.enables(FeatureGate.HPA_GENERATION)) {
+            KindStrategySupport.initGeneration(autoscaler);
+        }
+    }
+
+    @Override
+    public void prepareForUpdate(ObjectNode autoscaler, ObjectNode old) {
+        super.prepareForUpdate(autoscaler, old);
+        if (release.enables(FeatureGate.HPA_GENERATION)) {
+            KindStrategySupport.bumpGenerationIfChanged(autoscaler, old);
+        }
     }
 
     @Override
     public List<Cause> validateCreate(ObjectNode autoscaler) {
-        return HpaValidation.validate(autoscaler);
+        return HpaValidation.validate(autoscaler, release);
     }
 
     @Override
     public List<Cause> validateUpdate(ObjectNode autoscaler, ObjectNode old) {
-        return HpaValidation.validate(autoscaler);
+        return HpaValidation.validate(autoscaler, release);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.kaptan.api.model.builtin.autoscaling;
 
 import dev.kaptan.api.model.meta.ObjectReferenceValidation;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
@@ -15,13 +17,15 @@ final class HpaValidation {
 
     private HpaValidation() {}
 
-    static List<Cause> validate(ObjectNode autoscaler) {
+    static List<Cause> validate(ObjectNode autoscaler, KubernetesRelease release) {
         var errors = new FieldErrors();
         JsonNode spec = autoscaler.path("spec");
         long minReplicas = spec.path("minReplicas").asLong(1);
         long maxReplicas = spec.path("maxReplicas").asLong(0);
-        if (minReplicas < 1) {
-            errors.invalid("spec.minReplicas", minReplicas, "must be greater than or equal to 1");
+        int lowest = release.enables(FeatureGate.HPA_SCALE_TO_ZERO) ? 0 : 1;
+        if (minReplicas < lowest) {
+            errors.invalid(
+                    "spec.minReplicas", minReplicas, "must be greater than or equal to " + lowest);
         }
         if (maxReplicas < 1) {
             errors.invalid("spec.maxReplicas", maxReplicas, "must be greater than 0");
@@ -36,6 +40,15 @@ final class HpaValidation {
                 spec.path("scaleTargetRef"), "spec.scaleTargetRef", errors);
         validateApiVersion(spec.path("scaleTargetRef"), errors);
         HpaMetricValidation.validate(spec, errors);
+        if (minReplicas == 0
+                && spec.path("metrics")
+                        .valueStream()
+                        .noneMatch(metric -> metric.has("object") || metric.has("external"))) {
+            errors.forbidden(
+                    "spec.metrics",
+                    "must specify at least one Object or External metric to support scaling to zero"
+                            + " replicas");
+        }
         HpaBehaviorValidation.validate(spec.path("behavior"), errors);
         return errors.causes();
     }

@@ -85,6 +85,8 @@ public final class NodeStrategy implements KindStrategy {
         ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text, release)));
         IpFields.requireDistinctFamilies(ranges, Json.strings(ranges.value()), "CIDR");
         validateResources(new Field(node, "", errors).get("status"));
+        DeclaredFeaturesValidation.validate(
+                new Field(node, "", errors).get("status", "declaredFeatures"));
         return errors.causes();
     }
 
@@ -101,6 +103,7 @@ public final class NodeStrategy implements KindStrategy {
     private static List<Cause> statusErrors(ObjectNode node) {
         Field status = Field.of(node).get("status");
         validateResources(status);
+        DeclaredFeaturesValidation.validate(status.get("declaredFeatures"));
         status.get("addresses").requireUnique(address -> address);
         return status.causes();
     }

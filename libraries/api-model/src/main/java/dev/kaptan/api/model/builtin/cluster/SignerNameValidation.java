@@ -10,7 +10,7 @@ import java.util.function.Function;
  * Validates signer names such as {@code example.com/name}, like upstream's {@code
  * ValidateSignerName}.
  */
-final class SignerNameValidation {
+public final class SignerNameValidation {
 
     /** The maximum length of a signer name of the form {@code domain/namespace.name}. */
     private static final int MAX_LENGTH = 253 + 1 + 63 + 1 + 253;
@@ -19,7 +19,7 @@ final class SignerNameValidation {
 
     private SignerNameValidation() {}
 
-    static void validate(String path, String name, FieldErrors errors) {
+    public static void validate(String path, String name, FieldErrors errors) {
         if (name.isEmpty()) {
             errors.required(path);
             return;

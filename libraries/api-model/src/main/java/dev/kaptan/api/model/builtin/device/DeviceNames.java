@@ -41,14 +41,16 @@ final class DeviceNames {
         return name.contains("/") ? qualified(name) : List.of("must include a domain");
     }
 
+    static List<String> pool(String name) {
+        return Stream.of(name.split("/", -1))
+                .flatMap(part -> NameValidation.dnsSubdomain(part).stream())
+                .toList();
+    }
+
     /** Validates the driver, pool and name that identify a device. */
     static void validateId(Field device) {
         VolumeSourceValidation.validateDriverName(device.get("driver"));
-        device.get("pool")
-                .checkRequired(pool ->
-                        Stream.of(pool.split("/", -1))
-                                .flatMap(part -> NameValidation.dnsSubdomain(part).stream())
-                                .toList());
+        device.get("pool").checkRequired(DeviceNames::pool);
         device.get("device").check(NameValidation::dnsLabel);
     }
 }

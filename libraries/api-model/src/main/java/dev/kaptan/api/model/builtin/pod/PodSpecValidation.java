@@ -38,6 +38,8 @@ final class PodSpecValidation {
         rules.validateContainers(PodVolumeValidation.validate(spec, path + ".volumes", errors));
         rules.validateNames();
         PodDnsValidation.validate(spec, path, errors);
+        HostnameOverrideValidation.validate(spec, path, errors);
+        EnvFileValidation.validate(spec, path, errors);
         rules.validateDeadline();
         rules.validateReferences();
         SysctlValidation.validate(spec, path, errors);

@@ -172,6 +172,8 @@ final class PodVolumeValidation {
             own.forEach(file ->
                     DownwardApiValidation.validateFile(file, place + ".downwardAPI", errors));
             validateUniquePaths(own, file -> file.path("path").asString(""), files, path, errors);
+            new CertificateProjectionValidation(path, files, errors)
+                    .validate(sources.get(i), place);
         }
     }
 

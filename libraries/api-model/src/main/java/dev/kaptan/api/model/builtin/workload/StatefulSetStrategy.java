@@ -4,6 +4,8 @@ import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.Field;
 
@@ -28,6 +30,12 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                     "persistentVolumeClaimRetentionPolicy",
                     "minReadySeconds");
 
+    private final KubernetesRelease release;
+
+    public StatefulSetStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
+
     /** The name must be a DNS label, because Pod hostnames are derived from it. */
     @Override
     public List<String> validateName(String name) {
@@ -45,6 +53,11 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                 && strategy.path("type").asString("").equals("RollingUpdate")
                 && !rolling.has("partition")) {
             rolling.put("partition", 0);
+        }
+        if (strategy.get("rollingUpdate") instanceof ObjectNode rolling
+                && Json.text(strategy, "type").equals("RollingUpdate")
+                && release.enables(FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET)) {
+            rolling.putIfAbsent("maxUnavailable", Json.number(1));
         }
         for (ObjectNode claim : Json.objectsAt(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");

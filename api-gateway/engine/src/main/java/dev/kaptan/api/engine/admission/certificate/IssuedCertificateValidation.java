@@ -1,0 +1,121 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.model.builtin.cluster.PodCertificateRequestStrategy;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.PemBlock;
+
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Validates the certificate and the times that a signer writes to a PodCertificateRequest, with
+ * upstream's messages.
+ */
+record IssuedCertificateValidation(ObjectNode request, FieldErrors errors) {
+
+    private static final String CHAIN = "status.certificateChain";
+    private static final int MAX_CHAIN_BYTES = 100 * 1024;
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
+    private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
+
+    void validate(SubjectPublicKeyInfo requestedKey, Instant now) {
+        X509Certificate leaf = leaf();
+        if (leaf == null) {
+            return;
+        }
+        if (!requestedKey.equals(
+                SubjectPublicKeyInfo.getInstance(leaf.getPublicKey().getEncoded()))) {
+            rejectChain("leaf certificate was not issued to the requested public key");
+        }
+        Instant notBefore = leaf.getNotBefore().toInstant();
+        Instant notAfter = leaf.getNotAfter().toInstant();
+        validateLifetime(Duration.between(notBefore, notAfter));
+        requireTime(
+                "notBefore",
+                notBefore::equals,
+                "must be set to the NotBefore time encoded in the leaf certificate");
+        requireTime(
+                "notAfter",
+                notAfter::equals,
+                "must be set to the NotAfter time encoded in the leaf certificate");
+        requireTime(
+                "beginRefreshAt",
+                time -> !time.isBefore(notBefore.plus(REFRESH_MARGIN)),
+                "must be at least 10 minutes after status.notBefore");
+        if (errors.isEmpty()) {
+            requireTime(
+                    "beginRefreshAt",
+                    time -> !time.isAfter(notAfter.minus(REFRESH_MARGIN)),
+                    "must be at least 10 minutes before status.notAfter");
+            requireTime(
+                    "notBefore",
+                    time -> Duration.between(time, now).abs().compareTo(MAX_CLOCK_SKEW) < 0,
+                    "must be set to within 5 minutes of kube-apiserver's current time");
+        }
+    }
+
+    /** Returns the first certificate, or null if the chain is invalid. */
+    private @Nullable X509Certificate leaf() {
+        if (chain().length() > MAX_CHAIN_BYTES) {
+            errors.tooLong(CHAIN, MAX_CHAIN_BYTES);
+            return null;
+        }
+        List<PemBlock> blocks = PemBlock.parseAll(chain());
+        if (blocks.isEmpty()) {
+            rejectChain("issued certificate chain must contain at least one certificate");
+        }
+        for (int i = 0; i < blocks.size() && errors.isEmpty(); i++) {
+            if (!blocks.get(i).type().equals(PemBlock.CERTIFICATE)) {
+                rejectChain(
+                        "issued certificate chain must consist entirely of CERTIFICATE PEM blocks");
+            } else if (blocks.get(i).certificate() == null) {
+                rejectChain(
+                        (i == 0 ? "leaf" : "intermediate")
+                                + " certificate does not parse as valid X.509");
+            }
+        }
+        return errors.isEmpty() ? blocks.getFirst().certificate() : null;
+    }
+
+    private void validateLifetime(Duration lifetime) {
+        long max = Json.at(request, "spec", "maxExpirationSeconds").asLong(0);
+        if (lifetime.toSeconds() < PodCertificateRequestStrategy.MIN_LIFETIME_SECONDS) {
+            errors.invalid(
+                    CHAIN, lifetime.toSeconds(), "leaf certificate lifetime must be >= 1 hour");
+        } else if (lifetime.toSeconds() > max) {
+            errors.invalid(
+                    CHAIN,
+                    lifetime.toSeconds(),
+                    "leaf certificate lifetime must be <= spec.maxExpirationSeconds (%d)"
+                            .formatted(max));
+        }
+    }
+
+    private void requireTime(String field, Predicate<Instant> valid, String otherwise) {
+        String text = Json.text(request, "status", field);
+        if (text.isEmpty()) {
+            errors.required(
+                    "status." + field,
+                    "must be present and consistent with the issued certificate");
+        } else if (!valid.test(Instant.parse(text))) {
+            errors.invalid("status." + field, text, otherwise);
+        }
+    }
+
+    private String chain() {
+        return Json.text(request, "status", "certificateChain");
+    }
+
+    private void rejectChain(String detail) {
+        errors.invalid(CHAIN, chain(), detail);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.kaptan.api.engine.admission.certificate;
+
+import dev.kaptan.api.engine.admission.AdmissionPlugin;
+import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.service.certificate.CertificateRequest;
+import dev.kaptan.service.certificate.MalformedCsrException;
+
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.RSAPublicKey;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.Set;
+
+/**
+ * Verifies the key of a new PodCertificateRequest, and the signer's permission and certificate.
+ * This plugin cannot be disabled, because upstream does this in its registry.
+ */
+public final class PodCertificateVerifier implements AdmissionPlugin {
+
+    private static final String STUB = "spec.stubPKCS10Request";
+    private static final int MAX_STUB_BYTES = 10 * 1024;
+    private static final String ED25519 = "1.3.101.112";
+
+    /** The object identifiers of P-256, P-384 and P-521. */
+    private static final Set<String> CURVES =
+            Set.of("1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
+
+    private final SignerPermissionChecker permissions;
+    private final Clock clock;
+
+    public PodCertificateVerifier(Authorizer authorizer, Clock clock) {
+        this.permissions = new SignerPermissionChecker(authorizer);
+        this.clock = clock;
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        Kind kind = request.resource().kind();
+        ObjectNode object = request.object();
+        if (object == null
+                || !kind.plural().equals("podcertificaterequests")
+                || !kind.group().equals(SignerPermissionChecker.GROUP)) {
+            return;
+        }
+        var errors = new FieldErrors();
+        ObjectNode old = request.old();
+        if (old == null) {
+            validateKey(object, errors);
+        } else if (!SemanticEquality.isEqual(object.path("status"), old.path("status"))) {
+            validateResponse(request.user(), object, errors);
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid(kind.group(), kind.kind(), request.name(), errors.causes());
+        }
+    }
+
+    private static byte[] stub(ObjectNode request) {
+        return Base64.getMimeDecoder().decode(Json.text(request, "spec", "stubPKCS10Request"));
+    }
+
+    private static SubjectPublicKeyInfo key(ObjectNode request) {
+        String pem = PemBlock.of("CERTIFICATE REQUEST", stub(request)).text();
+        return CertificateRequest.parse(pem.getBytes(StandardCharsets.US_ASCII)).publicKey();
+    }
+
+    private static void validateKey(ObjectNode request, FieldErrors errors) {
+        int size = stub(request).length;
+        if (size == 0) {
+            errors.required(STUB);
+        } else if (size > MAX_STUB_BYTES) {
+            errors.tooLong(STUB, MAX_STUB_BYTES);
+        } else {
+            try {
+                if (!isSupported(key(request))) {
+                    errors.invalidWithoutValue(
+                            STUB,
+                            "the key must be RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521 or"
+                                    + " ED25519");
+                }
+            } catch (MalformedCsrException | IOException invalid) {
+                errors.invalidWithoutValue(STUB, String.valueOf(invalid.getMessage()));
+            }
+        }
+    }
+
+    private static boolean isSupported(SubjectPublicKeyInfo key) throws IOException {
+        var algorithm = key.getAlgorithm();
+        if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption)) {
+            int bits = RSAPublicKey.getInstance(key.parsePublicKey()).getModulus().bitLength();
+            return bits == 3072 || bits == 4096;
+        }
+        return algorithm.getAlgorithm().getId().equals(ED25519)
+                || CURVES.contains(String.valueOf(algorithm.getParameters()));
+    }
+
+    private void validateResponse(User user, ObjectNode request, FieldErrors errors) {
+        String signer = Json.text(request, "spec", "signerName");
+        if (!permissions.allows(user, "sign", signer)) {
+            errors.forbidden(
+                    "spec.signerName",
+                    "User \"%s\" is not permitted to \"sign\" for signer \"%s\""
+                            .formatted(user.name(), signer));
+        } else if (request.at("/status/conditions/0/type").asString("").equals("Issued")) {
+            new IssuedCertificateValidation(request, errors)
+                    .validate(key(request), clock.instant());
+        }
+    }
+}
