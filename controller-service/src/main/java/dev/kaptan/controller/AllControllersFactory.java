@@ -5,11 +5,14 @@ import dev.kaptan.controller.attachdetach.AttachDetachController;
 import dev.kaptan.controller.autoscaling.HorizontalPodAutoscalerController;
 import dev.kaptan.controller.bootstrap.BootstrapTokenController;
 import dev.kaptan.controller.certificates.CsrControllerFactory;
+import dev.kaptan.controller.certificates.PodCertificateRequestCleaner;
+import dev.kaptan.controller.certificates.ServingTrustBundlePublisher;
 import dev.kaptan.controller.cronjob.CronJobController;
 import dev.kaptan.controller.daemonset.DaemonSetController;
 import dev.kaptan.controller.defaults.DnsServiceController;
 import dev.kaptan.controller.defaults.NamespaceDefaultsController;
 import dev.kaptan.controller.deployment.DeploymentController;
+import dev.kaptan.controller.devicetaint.DeviceTaintEvictionController;
 import dev.kaptan.controller.disruption.DisruptionController;
 import dev.kaptan.controller.disruption.StaleDisruptionController;
 import dev.kaptan.controller.endpoints.EndpointsController;
@@ -38,6 +41,7 @@ import dev.kaptan.controller.resourcequota.ResourceQuotaController;
 import dev.kaptan.controller.servicecidr.ServiceCidrController;
 import dev.kaptan.controller.snapshot.SnapshotController;
 import dev.kaptan.controller.statefulset.StatefulSetController;
+import dev.kaptan.controller.storagemigration.StorageVersionMigrationController;
 import dev.kaptan.controller.tainteviction.TaintEvictionController;
 import dev.kaptan.controller.tokensecret.TokenSecretController;
 import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
@@ -121,6 +125,15 @@ final class AllControllersFactory implements ControlLoopFactory {
                             "taint-eviction-controller",
                             (all, context) -> new TaintEvictionController(context)),
                     new Entry(
+                            "device-taint-eviction-controller",
+                            (all, context) -> new DeviceTaintEvictionController(context)),
+                    new Entry(
+                            "storage-version-migrator-controller",
+                            (all, context) -> new StorageVersionMigrationController(context)),
+                    new Entry(
+                            "podcertificaterequest-cleaner-controller",
+                            (all, context) -> new PodCertificateRequestCleaner(context)),
+                    new Entry(
                             "pod-garbage-collector-controller",
                             (all, context) ->
                                     new PodGcController(
@@ -195,6 +208,7 @@ final class AllControllersFactory implements ControlLoopFactory {
         }
         if (settings.rootCa() != null) {
             loops.add(NamespaceDefaultsController.ofRootCa(settings.rootCa(), context));
+            loops.add(new ServingTrustBundlePublisher(settings.rootCa(), context));
         }
         if (settings.authority() != null) {
             loops.add(CsrControllerFactory.signing(settings.authority(), context));

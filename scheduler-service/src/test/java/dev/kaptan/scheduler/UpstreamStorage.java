@@ -58,9 +58,15 @@ final class UpstreamStorage implements AutoCloseable {
             var list = Map.of("metadata", Map.of("resourceVersion", "1"), "items", items);
             api.respond("GET " + path + "?limit=1000", 200, Serialization.asJson(list));
         });
+        for (var path : List.of("/api/v1/pods", "/apis/resource.k8s.io/v1/devicetaintrules")) {
+            api.respond(
+                    "GET " + path + "?limit=1000",
+                    200,
+                    "{\"metadata\":{\"resourceVersion\":\"1\"},\"items\":[]}");
+        }
         volumes = new InformerVolumeLookup(informers);
         limits = new InformerCsiVolumeLimits(informers);
-        devices = new InformerDeviceLookup(informers);
+        devices = new InformerDeviceLookup(informers, () -> true);
         informers.start();
         assertThat(informers.awaitSync(Duration.ofMinutes(1))).isTrue();
     }

@@ -31,6 +31,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -205,7 +206,12 @@ public final class InMemoryCluster implements AutoCloseable {
         return Polling.await(what, TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptionsInstanceOf(KubernetesClientException.class)
-                .until(probe::get, condition);
+
+                // Awaitility never passes null to a predicate.
+                .until(
+                        () -> Optional.ofNullable(probe.get()),
+                        value -> condition.test(value.orElse(null)))
+                .orElse(null);
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.Map;
 final class AutoscalerPlanner {
     private static final String ABLE = "AbleToScale";
     private static final String ACTIVE = "ScalingActive";
+    static final String SCALED_TO_ZERO = "ScaledToZero";
     private static final int DEFAULT_CPU_UTILIZATION = 80;
 
     static final Condition SCALE_READ =
@@ -35,6 +36,7 @@ final class AutoscalerPlanner {
     private final HorizontalPodAutoscalerSpec spec;
     private final ScaleTarget target;
     private final WallAndMonotonicTime now;
+    private final boolean scaledToZero;
 
     /**
      * The conditions by type. Insertion order is kept, so that the status lists them as upstream
@@ -49,7 +51,9 @@ final class AutoscalerPlanner {
             HorizontalPodAutoscalerSpec spec,
             ScaleTarget target,
             ScalingHistory history,
+            boolean scaledToZero,
             WallAndMonotonicTime now) {
+        this.scaledToZero = scaledToZero;
         this.spec = spec;
         this.target = target;
         this.history = history;
@@ -60,6 +64,8 @@ final class AutoscalerPlanner {
      * Computes the scaling decision for one sync.
      *
      * @param history the autoscaler's past recommendations and scale events; null on the first sync
+     * @param scaledToZero whether the autoscaler itself scaled the target to zero; a target that a
+     *     user scaled to zero is paused (KEP-2021)
      */
     static ScalingDecision plan(
             HorizontalPodAutoscalerSpec spec,
@@ -67,12 +73,14 @@ final class AutoscalerPlanner {
             ScaleTarget target,
             MetricsClient source,
             @Nullable ScalingHistory history,
+            boolean scaledToZero,
             WallAndMonotonicTime now) {
         var known =
                 history == null
                         ? ScalingHistory.initial(target.replicas(), now.monotonic())
                         : history;
-        return new AutoscalerPlanner(spec, target, known, now).plan(namespace, source);
+        return new AutoscalerPlanner(spec, target, known, scaledToZero, now)
+                .plan(namespace, source);
     }
 
     /** Returns whether a replica count is between minReplicas and maxReplicas. */
@@ -88,7 +96,7 @@ final class AutoscalerPlanner {
         int min = minReplicas(spec);
         int max = spec.getMaxReplicas();
         conditions.put(ABLE, SCALE_READ);
-        if (target.replicas() == 0 && min != 0) {
+        if (target.replicas() == 0 && !scaledToZero) {
             setCondition(
                     ACTIVE,
                     false,
@@ -211,6 +219,19 @@ final class AutoscalerPlanner {
                 true,
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + replicas);
+        if (replicas == 0) {
+            setCondition(
+                    SCALED_TO_ZERO,
+                    true,
+                    SCALED_TO_ZERO,
+                    "the HPA controller scaled the workload to zero");
+        } else if (scaledToZero) {
+            setCondition(
+                    SCALED_TO_ZERO,
+                    false,
+                    "NotScaledToZero",
+                    "the HPA controller did not scale the workload to zero");
+        }
         if (spec.getBehavior() != null) {
             history = history.changed(replicas - target.replicas(), now.monotonic());
         }

@@ -54,6 +54,13 @@ final class AutoscalerStatusCalculator {
                 .build();
     }
 
+    static boolean isScaledToZero(HorizontalPodAutoscaler autoscaler) {
+        return before(autoscaler).getConditions().stream()
+                .anyMatch(each ->
+                        AutoscalerPlanner.SCALED_TO_ZERO.equals(each.getType())
+                                && "True".equals(each.getStatus()));
+    }
+
     private static HorizontalPodAutoscalerStatus before(HorizontalPodAutoscaler autoscaler) {
         var status = autoscaler.getStatus();
         return status == null ? new HorizontalPodAutoscalerStatus() : status;
@@ -70,6 +77,7 @@ final class AutoscalerStatusCalculator {
             next.setType(each.type());
             next.setStatus(each.status() ? "True" : "False");
             next.setReason(each.reason());
+            next.setObservedGeneration(autoscaler.getMetadata().getGeneration());
             next.setMessage(each.message());
             next.setLastTransitionTime(ApiTimestamps.seconds(now));
             int at = indexOf(conditions, each.type());

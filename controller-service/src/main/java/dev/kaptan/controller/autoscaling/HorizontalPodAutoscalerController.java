@@ -211,6 +211,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         target,
                         metrics,
                         histories.get(uid),
+                        AutoscalerStatusCalculator.isScaledToZero(autoscaler),
                         new WallAndMonotonicTime(
                                 now, context.controllers().monotonicClock().instant()));
         decision.failures()

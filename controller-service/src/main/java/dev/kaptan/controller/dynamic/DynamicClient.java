@@ -62,6 +62,13 @@ public final class DynamicClient {
                         PartialObjectMetadataList.class));
     }
 
+    /** Returns the current resourceVersion of a collection. */
+    public String resourceVersion(String path) throws InterruptedException {
+        return read(path + "?limit=1", ACCEPT_METADATA_LIST, PartialObjectMetadataList.class)
+                .getMetadata()
+                .getResourceVersion();
+    }
+
     private static String withPage(String path, ListOptions options) {
         var token = options.getContinue();
         return path

@@ -47,7 +47,8 @@ public final class ResourceClaimController implements ControlLoop {
     private final class PodHandler implements InformerEventHandler<Pod> {
         @Override
         public void added(Pod pod) {
-            if (pod.getSpec().getResourceClaims().isEmpty()) {
+            if (pod.getSpec().getResourceClaims().isEmpty()
+                    && PodResourceClaimEntry.extendedResourceClaim(pod) == null) {
                 return;
             }
             if (ResourceClaimConsumers.isPodDone(pod)) {

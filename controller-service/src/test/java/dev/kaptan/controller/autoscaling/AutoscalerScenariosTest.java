@@ -17,6 +17,8 @@ class AutoscalerScenariosTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private ScalingHistory history;
+    private int minReplicas = 1;
+    private boolean scaledToZero;
     private int replicas = 10;
 
     @Test
@@ -25,6 +27,26 @@ class AutoscalerScenariosTest {
         assertThat(sizeAfter(60, "2")).isEqualTo(10);
         assertThat(sizeAfter(240, "2")).isEqualTo(10);
         assertThat(sizeAfter(360, "2")).isEqualTo(2);
+    }
+
+    @Test
+    void scalesToZeroAndBack() {
+        minReplicas = 0;
+        replicas = 1;
+        sizeAfter(0, "0");
+
+        assertThat(sizeAfter(360, "0")).isZero();
+        assertThat(sizeAfter(375, "0")).isZero();
+        assertThat(sizeAfter(390, "3")).isEqualTo(3);
+        assertThat(scaledToZero).isFalse();
+    }
+
+    @Test
+    void aWorkloadThatAUserScaledToZeroIsPaused() {
+        minReplicas = 0;
+        replicas = 0;
+
+        assertThat(sizeAfter(0, "3")).isZero();
     }
 
     /** The target is one queued item per Pod. */
@@ -41,6 +63,7 @@ class AutoscalerScenariosTest {
                         .build();
         var spec =
                 new HorizontalPodAutoscalerSpecBuilder()
+                        .withMinReplicas(minReplicas)
                         .withMaxReplicas(100)
                         .withMetrics(metric)
                         .build();
@@ -50,8 +73,17 @@ class AutoscalerScenariosTest {
         var target = new ScaleTarget(replicas, replicas, "", List.of());
         var decision =
                 AutoscalerPlanner.plan(
-                        spec, "n", target, source, history, new WallAndMonotonicTime(now, now));
+                        spec,
+                        "n",
+                        target,
+                        source,
+                        history,
+                        scaledToZero,
+                        new WallAndMonotonicTime(now, now));
         history = decision.history();
+        decision.conditions().stream()
+                .filter(each -> each.type().equals(AutoscalerPlanner.SCALED_TO_ZERO))
+                .forEach(each -> scaledToZero = each.status());
         replicas = decision.replicas();
         return replicas;
     }

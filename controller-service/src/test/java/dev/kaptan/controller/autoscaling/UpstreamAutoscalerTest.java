@@ -54,6 +54,7 @@ class UpstreamAutoscalerTest {
                             target,
                             metrics,
                             history,
+                            Integer.valueOf(0).equals(spec.getMinReplicas()),
                             new WallAndMonotonicTime(now, now));
             history = decision.history();
             replicas = decision.replicas();
@@ -68,6 +69,7 @@ class UpstreamAutoscalerTest {
             var texts = List.of(each.status() ? "True" : "False", each.reason(), each.message());
             conditions.put(each.type(), texts);
         }
+        conditions.remove(AutoscalerPlanner.SCALED_TO_ZERO); // newer than the recorded release
         assertThat(decision.conditions().getFirst().type()).as(step).isEqualTo("AbleToScale");
         var desiredConditions = (Map<?, ?>) desired.get("conditions");
         assertThat(conditions.keySet()).as(step).isEqualTo(desiredConditions.keySet());

@@ -119,7 +119,7 @@ class AgentTest {
                 .containsEntry("kubernetes.io/hostname", AgentUnderTest.NODE)
                 .containsEntry("kubernetes.io/os", "linux");
         assertThat(node.getStatus().getNodeInfo().getKubeletVersion())
-                .isEqualTo("v1.36.0+kaptan.1");
+                .isEqualTo("v1.37.0+kaptan.1");
         assertThat(node.getStatus().getCapacity().get("cpu").toString()).isEqualTo("4");
         assertThat(node.getStatus().getCapacity().get("pods").toString()).isEqualTo("110");
         var lease =

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -52,7 +53,10 @@ public final class ApiDeviceBinder implements DeviceBinder {
     public @Nullable Reservation reserve(PodInfo pod, String nodeName) {
         var node = nodes.apply(nodeName);
         var allocations = node == null ? null : devices.reserve(pod, node);
-        return allocations == null ? null : new ClaimReservation(pod, allocations);
+        if (allocations == null) {
+            return null;
+        }
+        return allocations.isEmpty() ? Reservation.EMPTY : new ClaimReservation(pod, allocations);
     }
 
     @Override
@@ -71,6 +75,9 @@ public final class ApiDeviceBinder implements DeviceBinder {
         private final PodInfo pod;
         private final List<ClaimAllocation> allocations;
 
+        /** The claim for the Pod's extended resources, once this reservation has created it. */
+        private @Nullable ClaimAllocation created;
+
         ClaimReservation(PodInfo pod, List<ClaimAllocation> allocations) {
             this.pod = pod;
             this.allocations = allocations;
@@ -79,11 +86,15 @@ public final class ApiDeviceBinder implements DeviceBinder {
         @Override
         public void write() {
             var written = new ArrayList<ResourceClaim>();
-            for (ClaimAllocation each : allocations) {
+            for (ClaimAllocation planned : allocations) {
+                ClaimAllocation each = createIfPlanned(planned);
                 if (each.allocation() != null) {
                     written.add(claimWriter.write(each, pod.name()));
                 } else if (!ClaimReservations.contains(each.claim(), pod.uid())) {
                     var reserved = claimWriter.write(each, pod.name());
+                }
+                if (each.extended() != null) {
+                    claimWriter.recordInPod(pod.name(), each.claim(), each.extended().mappings());
                 }
             }
             written.forEach(this::awaitInCache);
@@ -96,6 +107,28 @@ public final class ApiDeviceBinder implements DeviceBinder {
                 }
             }
             allocations.forEach(each -> devices.release(each.claim()));
+        }
+
+        private ClaimAllocation createIfPlanned(ClaimAllocation allocation) {
+            if (!allocation.isPlanned()) {
+                return allocation;
+            }
+            created =
+                    new ClaimAllocation(
+                            claimWriter.create(allocation.claim()),
+                            allocation.allocation(),
+                            allocation.extended());
+            return created;
+        }
+
+        private void withdraw(ClaimAllocation allocation) {
+            if (!allocation.isPlanned()) {
+                claimWriter.withdraw(allocation, pod.uid());
+            } else if (created != null) {
+                var claim = created.claim();
+                claimWriter.withdraw(created, pod.uid());
+                claimWriter.delete(claim);
+            }
         }
 
         /**
@@ -124,13 +157,14 @@ public final class ApiDeviceBinder implements DeviceBinder {
         public void unreserve() {
             for (ClaimAllocation each : allocations) {
                 try {
-                    claimWriter.withdraw(each, pod.uid());
+                    withdraw(each);
                 } catch (RuntimeException rejected) {
                     // Only log the failure: the Pod's next scheduling attempt reuses or releases
                     // the claim.
                     LOG.warn(
                             "{} stays reserved for {}: {}",
-                            ObjectKey.of(each.claim()),
+                            Objects.requireNonNullElse(
+                                    each.claim().getMetadata().getName(), "a new claim"),
                             pod.name(),
                             FailureMessage.of(rejected));
                 } finally {

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 import io.fabric8.kubernetes.api.model.storage.CSINode;
@@ -44,11 +45,17 @@ public final class InformerHandlerRegistrar {
                     .of(type)
                     .handle(InformerEventHandler.onAny(changed -> eventHandlers.storageChanged()));
         }
-        for (var type : List.of(ResourceClaim.class, ResourceSlice.class, DeviceClass.class)) {
+        for (var type : List.of(ResourceClaim.class, ResourceSlice.class)) {
             informers
                     .of(type)
                     .handle(InformerEventHandler.onAny(changed -> eventHandlers.devicesChanged()));
         }
+        informers
+                .ofOptional(DeviceTaintRule.class)
+                .handle(InformerEventHandler.onAny(changed -> eventHandlers.devicesChanged()));
+        informers
+                .of(DeviceClass.class)
+                .handle(InformerEventHandler.onAny(changed -> eventHandlers.deviceClassChanged()));
     }
 
     private record NamespaceHandler(SchedulerEventHandlers eventHandlers)

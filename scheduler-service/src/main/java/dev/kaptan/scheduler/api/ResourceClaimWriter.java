@@ -6,15 +6,19 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.scheduler.device.ClaimAllocation;
 import dev.kaptan.scheduler.model.PodId;
 
+import io.fabric8.kubernetes.api.model.ContainerExtendedResourceRequest;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -40,6 +44,40 @@ public final class ResourceClaimWriter {
      */
     ResourceClaim write(ClaimAllocation desired, PodId pod) {
         return retryOnConflict(desired.claim(), claim -> writeOnce(claim, desired, pod));
+    }
+
+    /** Creates the claim that the scheduler has planned for a Pod's extended resources. */
+    ResourceClaim create(ResourceClaim planned) {
+        return client.resource(planned.edit().editMetadata().withUid(null).endMetadata().build())
+                .create();
+    }
+
+    void delete(ResourceClaim claim) {
+        client.resource(claim).delete();
+    }
+
+    /** Tells the kubelet which claim backs the Pod's extended resources. */
+    void recordInPod(
+            PodId pod, ResourceClaim claim, List<ContainerExtendedResourceRequest> mappings) {
+        var status =
+                Map.of(
+                        "resourceClaimName",
+                        claim.getMetadata().getName(),
+                        "requestMappings",
+                        mappings);
+        var patch =
+                Map.of(
+                        "metadata",
+                        Map.of("uid", pod.uid()),
+                        "status",
+                        Map.of("extendedResourceClaimStatus", status));
+        client.pods()
+                .inNamespace(pod.namespace())
+                .withName(pod.name())
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        client.getKubernetesSerialization().asJson(patch));
     }
 
     private ResourceClaim writeOnce(ResourceClaim claim, ClaimAllocation desired, PodId pod) {

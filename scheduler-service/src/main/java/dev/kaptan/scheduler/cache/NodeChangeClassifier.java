@@ -25,6 +25,9 @@ final class NodeChangeClassifier {
                 || before.readiness() != after.readiness()) {
             events.add(ClusterEvent.NODE_TAINTS_CHANGED);
         }
+        if (!before.declaredFeatures().equals(after.declaredFeatures())) {
+            events.add(ClusterEvent.NODE_FEATURES_CHANGED);
+        }
         return events;
     }
 }

@@ -79,6 +79,7 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                         "VolumeBinding",
                         "VolumeZone",
                         "DynamicResources",
+                        "NodeDeclaredFeatures",
                         PREEMPTION,
                         "DefaultBinder")) {
             standard.put(name, 0);

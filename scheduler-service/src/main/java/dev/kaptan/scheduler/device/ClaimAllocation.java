@@ -10,5 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param claim the claim as it was when the scheduler selected the Node
  * @param allocation the devices to allocate, or null if the claim is already allocated
+ * @param extended set if the claim backs the Pod's extended resources
  */
-public record ClaimAllocation(ResourceClaim claim, @Nullable AllocationResult allocation) {}
+public record ClaimAllocation(
+        ResourceClaim claim,
+        @Nullable AllocationResult allocation,
+        @Nullable ExtendedResourceClaim extended) {
+
+    /** Returns whether the claim has yet to be created. */
+    public boolean isPlanned() {
+        return claim.getMetadata().getName() == null;
+    }
+}

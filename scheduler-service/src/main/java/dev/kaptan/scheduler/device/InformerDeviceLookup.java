@@ -12,6 +12,7 @@ import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.NodeSelectors;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 
@@ -21,8 +22,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Resolves ResourceClaims, ResourceSlices and DeviceClasses from informer caches and holds devices
@@ -32,10 +37,12 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private final Store<ResourceClaim> claims;
     private final Store<ResourceSlice> slices;
     private final Store<DeviceClass> classes;
+    private final Store<DeviceTaintRule> taintRules;
+    private final ExtendedResourceLookup extendedResources;
     private final AllocatedDeviceTracker allocatedDevices = new AllocatedDeviceTracker();
     private final DeviceSelectorEvaluator selectors = new DeviceSelectorEvaluator();
 
-    /** Counts ResourceSlice changes, to detect a stale inventory. */
+    /** Counts ResourceSlice and DeviceTaintRule changes, to detect a stale inventory. */
     private final AtomicLong sliceChanges = new AtomicLong();
 
     private long inventoryVersion = -1;
@@ -44,8 +51,11 @@ public final class InformerDeviceLookup implements DeviceLookup {
     /**
      * Creates the lookup. Must be called before the informers start and before other event handlers
      * are added.
+     *
+     * @param hasExtendedResources whether the API server's release lets devices provide extended
+     *     resources
      */
-    public InformerDeviceLookup(SharedInformers informers) {
+    public InformerDeviceLookup(SharedInformers informers, BooleanSupplier hasExtendedResources) {
         claims = informers.of(ResourceClaim.class).handle(allocatedDevices).store();
         slices =
                 informers
@@ -55,6 +65,14 @@ public final class InformerDeviceLookup implements DeviceLookup {
                                         changed -> sliceChanges.incrementAndGet()))
                         .store();
         classes = informers.of(DeviceClass.class).store();
+        taintRules =
+                informers
+                        .ofOptional(DeviceTaintRule.class)
+                        .handle(
+                                InformerEventHandler.onAny(
+                                        changed -> sliceChanges.incrementAndGet()))
+                        .store();
+        extendedResources = new ExtendedResourceLookup(informers, hasExtendedResources);
     }
 
     @Override
@@ -62,7 +80,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
         try {
             var used = claimsOf(pod);
             var reachedFrom = new ArrayList<List<ParsedNodeSelectorTerm>>();
-            for (ResourceClaim claim : used) {
+            for (ResourceClaim claim : withAllocatedExtendedClaim(pod, used)) {
                 var allocation = AllocatedDeviceTracker.allocation(claim);
                 var terms =
                         allocation == null
@@ -72,10 +90,52 @@ public final class InformerDeviceLookup implements DeviceLookup {
                     reachedFrom.add(terms);
                 }
             }
-            return new DeviceRequirements(null, reachedFrom, allocator(used)::failureReason);
+            return new DeviceRequirements(null, reachedFrom, allocationFailure(pod, used));
         } catch (DeviceAllocationException allocationException) {
             return DeviceRequirements.rejected(String.valueOf(allocationException.getMessage()));
         }
+    }
+
+    @Override
+    public Set<String> extendedResourcesOf(PodInfo pod) {
+        return pod.demand().requests().extended().isEmpty()
+                ? Set.of()
+                : extendedResources.classesOf(pod).keySet();
+    }
+
+    private List<ResourceClaim> withAllocatedExtendedClaim(PodInfo pod, List<ResourceClaim> used) {
+        return Stream.concat(
+                        used.stream(), Stream.ofNullable(extendedResources.allocatedClaim(pod)))
+                .toList();
+    }
+
+    private static List<ResourceClaim> with(
+            List<ResourceClaim> used, @Nullable ExtendedResourceClaim extended) {
+        return Stream.concat(
+                        used.stream(),
+                        Stream.ofNullable(extended).map(ExtendedResourceClaim::claim))
+                .toList();
+    }
+
+    /** Nodes that lack the same extended resources share one allocator and its search budget. */
+    private Function<NodeDescription, @Nullable String> allocationFailure(
+            PodInfo pod, List<ResourceClaim> used) {
+        var provided = extendedResources.classesOf(pod);
+        var allocators = new HashMap<Map<String, String>, DeviceAllocator>();
+        allocators.put(Map.of(), allocator(used));
+        return node -> {
+            try {
+                return allocators
+                        .computeIfAbsent(
+                                ExtendedResourceLookup.lackingOn(node, provided),
+                                lacking ->
+                                        allocator(
+                                                with(used, extendedResources.claim(pod, lacking))))
+                        .failureReason(node);
+            } catch (DeviceAllocationException allocationException) {
+                return allocationException.getMessage();
+            }
+        };
     }
 
     /** Returns the distinct claims of a Pod, all of which must exist. */
@@ -115,7 +175,11 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private DeviceInventory current() {
         long now = sliceChanges.get();
         if (now != inventoryVersion) {
-            inventory = inventory.withSlices(slices.list());
+            inventory =
+                    inventory.withSlices(
+                            slices.list().stream()
+                                    .map(new TaintRuleApplier(taintRules.list())::apply)
+                                    .toList());
             inventoryVersion = now;
         }
         return inventory;
@@ -158,14 +222,25 @@ public final class InformerDeviceLookup implements DeviceLookup {
      */
     public @Nullable List<ClaimAllocation> reserve(PodInfo pod, NodeDescription node) {
         try {
-            var used = claimsOf(pod);
+            var extended =
+                    extendedResources.claim(
+                            pod,
+                            ExtendedResourceLookup.lackingOn(
+                                    node, extendedResources.classesOf(pod)));
+            var used = with(claimsOf(pod), extended);
             var results = allocator(used).allocate(node).iterator();
             var allocations = new ArrayList<ClaimAllocation>();
             var devices = new HashMap<String, Set<DeviceId>>();
             for (ResourceClaim claim : used) {
                 var result =
                         AllocatedDeviceTracker.allocation(claim) == null ? results.next() : null;
-                allocations.add(new ClaimAllocation(claim, result));
+                allocations.add(
+                        new ClaimAllocation(
+                                claim,
+                                result,
+                                extended != null && extended.claim().equals(claim)
+                                        ? extended
+                                        : null));
                 if (result != null) {
                     devices.put(
                             claim.getMetadata().getUid(),
@@ -201,8 +276,8 @@ public final class InformerDeviceLookup implements DeviceLookup {
      * some Nodes, and no other Pod has reserved them.
      */
     public List<ResourceClaim> deallocatableClaims(PodInfo pod) {
-        return pod.rules().devices().stream()
-                .map(entry -> claim(pod, entry))
+        var stated = pod.rules().devices().stream().map(entry -> claim(pod, entry));
+        return Stream.concat(stated, Stream.ofNullable(extendedResources.allocatedClaim(pod)))
                 .filter(claim -> claim != null && isDeallocatable(claim, pod.uid()))
                 .toList();
     }

@@ -1,8 +1,7 @@
 package dev.kaptan.scheduler.device;
 
 import dev.kaptan.api.model.quantity.Quantity;
-import dev.kaptan.helpers.selector.Taint;
-import dev.kaptan.helpers.selector.Toleration;
+import dev.kaptan.client.device.DeviceTaints;
 
 import io.fabric8.kubernetes.api.model.resource.v1.CapacityRequirements;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceConstraint;
@@ -123,17 +122,8 @@ record ParsedDeviceRequest(
     /** Returns whether the request tolerates these device taints. */
     boolean toleratesAll(List<DeviceTaint> taints) {
         return taints.stream()
-                .map(taint -> Taint.of(taint.getKey(), taint.getValue(), taint.getEffect()))
-                .filter(Taint::preventsScheduling)
-                .allMatch(taint -> tolerations.stream().anyMatch(each -> tolerates(each, taint)));
-    }
-
-    private static boolean tolerates(DeviceToleration toleration, Taint taint) {
-        return Toleration.of(
-                        toleration.getKey(),
-                        toleration.getOperator(),
-                        toleration.getValue(),
-                        toleration.getEffect())
-                .tolerates(taint);
+                .filter(DeviceTaints::preventsAllocation)
+                .allMatch(taint ->
+                        tolerations.stream().anyMatch(each -> DeviceTaints.tolerates(each, taint)));
     }
 }

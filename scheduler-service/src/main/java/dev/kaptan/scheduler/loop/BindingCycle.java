@@ -49,7 +49,7 @@ final class BindingCycle {
 
     /** Reserves devices for a Pod. Returns null if they were taken in the meantime. */
     @Nullable Reservation reserve(PodInfo pod, String nodeName) {
-        return pod.rules().devices().isEmpty()
+        return pod.rules().devices().isEmpty() && pod.demand().requests().extended().isEmpty()
                 ? Reservation.EMPTY
                 : ports.devices().reserve(pod, nodeName);
     }
@@ -57,7 +57,7 @@ final class BindingCycle {
     /** Binds a Pod that is assumed on the Node. */
     void bind(QueuedPod queued, String nodeName, Reservation devices) {
         var rules = queued.pod().rules();
-        if (rules.claims().isEmpty() && rules.devices().isEmpty()) {
+        if (rules.claims().isEmpty() && devices == Reservation.EMPTY) {
             runAsync(() -> bindNow(queued, nodeName, devices));
         } else {
             executor.execute(() -> bindWithClaims(queued, nodeName, devices));
@@ -77,7 +77,7 @@ final class BindingCycle {
             }
             what = "devices";
             devices.write();
-            if (!pod.rules().devices().isEmpty()) {
+            if (devices != Reservation.EMPTY) {
                 // Requeue the Pods that were rejected while the claim was being allocated.
                 schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
             }
@@ -91,7 +91,7 @@ final class BindingCycle {
 
     /** Releases the Pod's assumed resources and devices, and reports the failure. */
     private void unreserve(PodInfo pod, Reservation devices, String why) {
-        if (!pod.rules().devices().isEmpty()) {
+        if (devices != Reservation.EMPTY) {
             devices.unreserve();
             schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
         }

@@ -49,9 +49,15 @@ public final class SchedulerEventHandlers {
         schedulingQueue.onEvents(Set.of(ClusterEvent.STORAGE_CHANGED));
     }
 
-    /** Signals a change to a ResourceClaim, ResourceSlice or DeviceClass. */
+    /** Signals a change to a ResourceClaim, ResourceSlice or DeviceTaintRule. */
     public void devicesChanged() {
         schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
+    }
+
+    /** Signals a change to a DeviceClass, which may also provide an extended resource. */
+    public void deviceClassChanged() {
+        schedulingQueue.onEvents(
+                Set.of(ClusterEvent.DEVICES_CHANGED, ClusterEvent.NODE_ALLOCATABLE_CHANGED));
     }
 
     public void podUpdated(PodInfo pod) {

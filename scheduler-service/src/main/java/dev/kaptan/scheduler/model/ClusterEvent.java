@@ -5,6 +5,7 @@ public enum ClusterEvent {
     NODE_ADDED,
     NODE_ALLOCATABLE_CHANGED,
     NODE_LABELS_CHANGED,
+    NODE_FEATURES_CHANGED,
     /** A Node's taints, cordoning or readiness changed. */
     NODE_TAINTS_CHANGED,
     /** A Pod on a Node was deleted or terminated. */
@@ -13,6 +14,6 @@ public enum ClusterEvent {
     POD_ASSIGNED,
     /** A PersistentVolumeClaim, PersistentVolume or StorageClass changed. */
     STORAGE_CHANGED,
-    /** A ResourceClaim, ResourceSlice or DeviceClass changed. */
+    /** A ResourceClaim, ResourceSlice, DeviceClass or DeviceTaintRule changed. */
     DEVICES_CHANGED
 }

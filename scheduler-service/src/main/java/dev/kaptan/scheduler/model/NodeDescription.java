@@ -5,6 +5,7 @@ import dev.kaptan.helpers.selector.Taint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The fields of a Node that matter for scheduling.
@@ -20,7 +21,8 @@ public record NodeDescription(
         Readiness readiness,
         ComputeResourceAmounts allocatable,
         int maxPods,
-        Map<String, Long> images) {
+        Map<String, Long> images,
+        Set<String> declaredFeatures) {
 
     /**
      * The status of a Node's Ready condition. A Node without the condition counts as ready, because
@@ -36,6 +38,29 @@ public record NodeDescription(
         labels = Map.copyOf(labels);
         taints = List.copyOf(taints);
         images = Map.copyOf(images);
+        declaredFeatures = Set.copyOf(declaredFeatures);
+    }
+
+    /** Describes a Node that declares no features. */
+    public NodeDescription(
+            String name,
+            Map<String, String> labels,
+            List<Taint> taints,
+            boolean unschedulable,
+            Readiness readiness,
+            ComputeResourceAmounts allocatable,
+            int maxPods,
+            Map<String, Long> images) {
+        this(
+                name,
+                labels,
+                taints,
+                unschedulable,
+                readiness,
+                allocatable,
+                maxPods,
+                images,
+                Set.of());
     }
 
     public String zone() {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A Pod's required and preferred scheduling constraints.
@@ -16,6 +17,7 @@ import java.util.Map;
  *     none
  * @param claims the PersistentVolumeClaims whose volumes the Node must reach
  * @param devices the ResourceClaims whose devices the Node must reach
+ * @param requiredFeatures the features that the Node must declare
  */
 public record SchedulingConstraints(
         Map<String, String> nodeSelector,
@@ -24,7 +26,8 @@ public record SchedulingConstraints(
         List<Toleration> tolerations,
         PodAffinityTerms podAffinity,
         List<VolumeClaimReference> claims,
-        List<PodResourceClaimEntry> devices) {
+        List<PodResourceClaimEntry> devices,
+        Set<String> requiredFeatures) {
 
     public static final SchedulingConstraints NONE =
             new SchedulingConstraints(Map.of(), null, List.of(), List.of(), PodAffinityTerms.NONE);
@@ -36,6 +39,7 @@ public record SchedulingConstraints(
         tolerations = List.copyOf(tolerations);
         claims = List.copyOf(claims);
         devices = List.copyOf(devices);
+        requiredFeatures = Set.copyOf(requiredFeatures);
     }
 
     /** Creates the constraints of a Pod without ResourceClaims. */
@@ -53,7 +57,8 @@ public record SchedulingConstraints(
                 tolerations,
                 podAffinity,
                 claims,
-                List.of());
+                List.of(),
+                Set.of());
     }
 
     /** Creates the constraints of a Pod without PersistentVolumeClaims and ResourceClaims. */

@@ -33,7 +33,7 @@ public final class DynamicResources implements FilterPlugin {
 
     @Override
     public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        if (pod.rules().devices().isEmpty()) {
+        if (pod.rules().devices().isEmpty() && devices.extendedResourcesOf(pod).isEmpty()) {
             return null;
         }
         var requirements = devices.of(pod);

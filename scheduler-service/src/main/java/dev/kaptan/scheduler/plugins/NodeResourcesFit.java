@@ -2,6 +2,7 @@ package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.scheduler.device.DeviceLookup;
 import dev.kaptan.scheduler.framework.FilterPlugin;
 import dev.kaptan.scheduler.framework.FilterResult;
 import dev.kaptan.scheduler.framework.NodePredicate;
@@ -13,13 +14,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Rejects Nodes without enough free resources and reports every insufficient resource. */
 public final class NodeResourcesFit implements FilterPlugin {
     private final Set<String> ignored;
+    private final DeviceLookup devices;
 
     public NodeResourcesFit() {
-        this(Set.of());
+        this(Set.of(), DeviceLookup.NONE);
     }
 
     /**
@@ -28,7 +31,8 @@ public final class NodeResourcesFit implements FilterPlugin {
      * @param ignored the extended resources to ignore; an entry that ends with a slash ignores a
      *     whole resource group
      */
-    public NodeResourcesFit(Set<String> ignored) {
+    public NodeResourcesFit(Set<String> ignored, DeviceLookup devices) {
+        this.devices = devices;
         this.ignored = Set.copyOf(ignored);
     }
 
@@ -40,15 +44,33 @@ public final class NodeResourcesFit implements FilterPlugin {
     @Override
     public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
         ComputeResourceAmounts requested = withoutIgnored(pod.demand().requests());
-        return node -> fits(requested, node);
+        Set<String> provided = devices.extendedResourcesOf(pod);
+        if (provided.isEmpty()) {
+            return node -> fits(requested, node);
+        }
+        // DynamicResources checks the resources that devices provide and the Node does not
+        // advertise.
+        return node ->
+                fits(
+                        without(
+                                requested,
+                                name ->
+                                        provided.contains(name)
+                                                && node.description().allocatable().extended(name)
+                                                        == 0),
+                        node);
     }
 
     private ComputeResourceAmounts withoutIgnored(ComputeResourceAmounts requested) {
-        if (ignored.isEmpty() || requested.extended().isEmpty()) {
-            return requested;
-        }
+        return ignored.isEmpty() || requested.extended().isEmpty()
+                ? requested
+                : without(requested, this::isIgnored);
+    }
+
+    private static ComputeResourceAmounts without(
+            ComputeResourceAmounts requested, Predicate<String> skipped) {
         var extended = new HashMap<>(requested.extended());
-        extended.keySet().removeIf(this::isIgnored);
+        extended.keySet().removeIf(skipped);
         return new ComputeResourceAmounts(
                 requested.cpuMillis(),
                 requested.memoryBytes(),

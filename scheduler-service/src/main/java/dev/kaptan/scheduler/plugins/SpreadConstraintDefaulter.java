@@ -58,6 +58,7 @@ public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
                         own.preferred(),
                         spread),
                 rules.claims(),
-                rules.devices());
+                rules.devices(),
+                rules.requiredFeatures());
     }
 }

@@ -7,6 +7,7 @@ import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import java.util.List;
+import java.util.Set;
 
 /** The default plugins, in upstream's order. */
 public final class StandardPlugins {
@@ -37,13 +38,14 @@ public final class StandardPlugins {
                 new TaintToleration(),
                 new NodeAffinity(),
                 new NodePorts(),
-                new NodeResourcesFit(),
+                new NodeResourcesFit(Set.of(), devices),
                 new VolumeRestrictions(volumes),
                 new NodeVolumeLimits(limits),
                 new VolumeBinding(volumes),
                 new PodTopologySpread(),
                 new InterPodAffinity(),
-                new DynamicResources(devices));
+                new DynamicResources(devices),
+                new NodeDeclaredFeatures());
     }
 
     public static List<ScorePlugin> scores() {

@@ -118,7 +118,7 @@ final class ProfileFactory {
             if (enabled.contains(name)) {
                 filters.add(
                         filter instanceof NodeResourcesFit
-                                ? new NodeResourcesFit(ignoredResources)
+                                ? new NodeResourcesFit(ignoredResources, devices)
                                 : filter);
             }
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.process;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.election.LeaderElector;
 import dev.kaptan.client.election.LeaseClient;
@@ -58,6 +59,9 @@ public final class SchedulerProcess implements AutoCloseable {
     private static final Duration SYNC_WARNING_INTERVAL = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The release that enabled DRAExtendedResource by default. */
+    private static final int FIRST_WITH_EXTENDED_RESOURCES = 36;
+
     private final SharedInformers informers;
     private final Scheduler scheduler;
     private final ExecutorService bindings = BlockingIoThreads.perTask("scheduler-binding");
@@ -94,7 +98,10 @@ public final class SchedulerProcess implements AutoCloseable {
             MeterRegistry meters,
             InstantSource clock) {
         var volumes = new InformerVolumeLookup(informers);
-        var devices = new InformerDeviceLookup(informers);
+        var release = new ServerRelease(client);
+        var devices =
+                new InformerDeviceLookup(
+                        informers, () -> release.minor() >= FIRST_WITH_EXTENDED_RESOURCES);
         var config = settings.config();
         var extenders = extenders(config.extenders());
         // Watch Services and Pod controllers only if a profile has default spread constraints,

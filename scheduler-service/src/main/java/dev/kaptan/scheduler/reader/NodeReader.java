@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Converts an API Node to the scheduler's model. */
 public final class NodeReader {
@@ -37,7 +38,10 @@ public final class NodeReader {
                 readiness(node.getStatus()),
                 ResourceLists.resources(allocatable),
                 pods == null ? 0 : (int) Math.min(Integer.MAX_VALUE, ResourceLists.whole(pods, 0)),
-                images(node.getStatus()));
+                images(node.getStatus()),
+                node.getStatus() == null
+                        ? Set.of()
+                        : Set.copyOf(node.getStatus().getDeclaredFeatures()));
     }
 
     private static Taint taint(io.fabric8.kubernetes.api.model.Taint stated) {

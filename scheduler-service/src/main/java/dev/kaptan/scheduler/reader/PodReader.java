@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.reader;
 
 import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
@@ -99,7 +100,8 @@ public final class PodReader {
                 spec.getTolerations().stream().map(PodReader::toleration).toList(),
                 PodAffinityReader.read(pod),
                 claims(pod),
-                PodResourceClaimEntry.of(pod));
+                PodResourceClaimEntry.of(pod),
+                DeclaredFeatures.requiredBy(spec));
     }
 
     private static List<VolumeClaimReference> claims(Pod pod) {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -64,7 +65,8 @@ class DeviceBindingTest {
                         List.of(),
                         PodAffinityTerms.NONE,
                         List.of(),
-                        List.of(new PodResourceClaimEntry("gpu", "c", false)));
+                        List.of(new PodResourceClaimEntry("gpu", "c", false)),
+                        Set.of());
         return TestPods.rules(TestPods.pod("p"), rules);
     }
 

@@ -20,6 +20,7 @@ public final class Informer<T extends HasMetadata> {
     private final List<HandlerDispatcher<T>> deliveries = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final CountDownLatch synced = new CountDownLatch(1);
+    private volatile boolean served = true;
 
     Informer(WatchedResource<T> resource, SkippedObjectListener report) {
         this.resource = resource;
@@ -72,6 +73,23 @@ public final class Informer<T extends HasMetadata> {
     /** Waits for the initial list; returns false on timeout. */
     public boolean awaitSync(Duration atMost) throws InterruptedException {
         return synced.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Returns false while the API server does not serve the resource of an {@link
+     * SharedInformers#ofOptional optional} informer.
+     */
+    public boolean isServed() {
+        return served;
+    }
+
+    void markServed() {
+        served = true;
+    }
+
+    void markUnserved() {
+        served = false;
+        replace(new ListWatch.ListResult<>("", List.of(), List.of()));
     }
 
     /** Replaces the cache contents with a new list. */

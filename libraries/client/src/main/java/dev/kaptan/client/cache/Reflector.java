@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -25,15 +26,22 @@ final class Reflector<T extends HasMetadata> implements Runnable {
      */
     private static final int MIN_WATCH_SECONDS = 300;
 
+    private static final Duration UNSERVED_RETRY = Duration.ofMinutes(1);
+
     private final ListWatch<T> server;
     private final Informer<T> informer;
     private final Backoff backoff;
+    private final boolean optional;
     private volatile boolean stopped;
     private volatile @Nullable InputStream stream;
     private @Nullable String position;
     private volatile int failures;
 
-    Reflector(ListWatch<T> server, Informer<T> informer, Backoff backoff) {
+    /**
+     * @param optional whether a resource that is not served counts as empty
+     */
+    Reflector(ListWatch<T> server, Informer<T> informer, Backoff backoff, boolean optional) {
+        this.optional = optional;
         this.server = server;
         this.informer = informer;
         this.backoff = backoff;
@@ -57,15 +65,27 @@ final class Reflector<T extends HasMetadata> implements Runnable {
             failures = 0;
             informer.reportSkippedObjects();
         } catch (ListWatchException failure) {
-            position = failure.requiresRelist() ? null : position;
-            pause(failure);
+            if (optional && failure.isNotFound()) {
+                awaitServed();
+            } else {
+                position = failure.requiresRelist() ? null : position;
+                pause(failure);
+            }
         } catch (IOException | RuntimeException failure) {
             pause(failure);
         }
     }
 
+    private void awaitServed() throws InterruptedException {
+        position = null;
+        informer.markUnserved();
+        failures = 1;
+        Thread.sleep(UNSERVED_RETRY);
+    }
+
     private String list() throws IOException, InterruptedException {
         var listed = server.list();
+        informer.markServed();
         informer.replace(listed);
         position = listed.resourceVersion();
         return listed.resourceVersion();

@@ -44,21 +44,35 @@ public final class SharedInformers implements AutoCloseable {
         return of(WatchedResource.of(type));
     }
 
+    /**
+     * Returns the informer for a type that the API server's release may lack. Until the type is
+     * served, the informer is synced and empty.
+     */
+    public <T extends HasMetadata> Informer<T> ofOptional(Class<T> type) {
+        return of(WatchedResource.of(type), true);
+    }
+
     /** Returns the informer for a resource; equal resources share one informer. */
-    @SuppressWarnings("unchecked") // the resource determines the type
     public <T extends HasMetadata> Informer<T> of(WatchedResource<T> resource) {
+        return of(resource, false);
+    }
+
+    @SuppressWarnings("unchecked") // the resource determines the type
+    private <T extends HasMetadata> Informer<T> of(WatchedResource<T> resource, boolean optional) {
         lock.lock();
         try {
-            return (Informer<T>) all.computeIfAbsent(resource, absent -> create(resource)).informer;
+            return (Informer<T>)
+                    all.computeIfAbsent(resource, absent -> create(resource, optional)).informer;
         } finally {
             lock.unlock();
         }
     }
 
-    private <T extends HasMetadata> RunningInformer<T> create(WatchedResource<T> resource) {
+    private <T extends HasMetadata> RunningInformer<T> create(
+            WatchedResource<T> resource, boolean optional) {
         var running =
                 new RunningInformer<>(
-                        new ListWatch<>(client, handshake, resource), resource, skips);
+                        new ListWatch<>(client, handshake, resource), resource, optional, skips);
         if (started) {
             running.start();
         }
@@ -148,9 +162,12 @@ public final class SharedInformers implements AutoCloseable {
         private final Thread thread;
 
         RunningInformer(
-                ListWatch<T> server, WatchedResource<T> resource, SkippedObjectListener skips) {
+                ListWatch<T> server,
+                WatchedResource<T> resource,
+                boolean optional,
+                SkippedObjectListener skips) {
             informer = new Informer<>(resource, skips);
-            reflector = new Reflector<>(server, informer, BACKOFF);
+            reflector = new Reflector<>(server, informer, BACKOFF, optional);
             thread =
                     BlockingIoThreads.builder()
                             .name("watch " + resource.path())

@@ -38,6 +38,15 @@ public record PodResourceClaimEntry(String name, @Nullable String claim, boolean
         return List.copyOf(entries);
     }
 
+    /**
+     * Returns the name of the claim that backs the Pod's extended resources (KEP-5004), or null.
+     */
+    public static @Nullable String extendedResourceClaim(Pod pod) {
+        var status =
+                pod.getStatus() == null ? null : pod.getStatus().getExtendedResourceClaimStatus();
+        return status == null ? null : status.getResourceClaimName();
+    }
+
     private static @Nullable PodResourceClaimStatus status(Pod pod, String entry) {
         if (pod.getStatus() == null) {
             return null;

@@ -3,6 +3,7 @@ package dev.kaptan.agent.boot;
 import dev.kaptan.agent.admission.PredicateAdmitHandler;
 import dev.kaptan.agent.api.ApiPersistentVolumeReader;
 import dev.kaptan.agent.api.ApiRuntimeClassResolver;
+import dev.kaptan.agent.api.CertificateApiClient;
 import dev.kaptan.agent.api.InformerServiceEnvSource;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.api.StaticPodAwareApiClient;
@@ -40,6 +41,7 @@ import dev.kaptan.agent.shutdown.NodeShutdownManager;
 import dev.kaptan.agent.simulated.ContainerSimulator;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedPodHost;
+import dev.kaptan.agent.volume.CertificateProjector;
 import dev.kaptan.agent.volume.ClusterDnsSettings;
 import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
@@ -173,6 +175,7 @@ class PodWorkerConfiguration {
                 recent,
                 resources,
                 tokens,
+                new CertificateProjector(new CertificateApiClient(client), clock),
                 claims,
                 drivers,
                 images,
@@ -191,14 +194,16 @@ class PodWorkerConfiguration {
             RuntimeClassResolver classes,
             KubernetesClient client,
             MeterRegistry registry,
-            AgentProperties properties) {
+            AgentProperties properties,
+            InstantSource clock) {
         if (properties.simulated()) {
             return new SimulatedPodHost(
                     properties.nodeName(),
                     client,
                     runtime,
                     PodScript.NONE,
-                    new VolumeMountMetrics(registry));
+                    new VolumeMountMetrics(registry),
+                    clock);
         }
         var recursion = new RecursiveReadOnlyResolver(runtime::info, classes);
         var mounts = new ContainerMountResolver(volumes, directories, files, recursion);
@@ -291,7 +296,7 @@ class PodWorkerConfiguration {
                 new ContainerStarter(
                         runtime,
                         podHost,
-                        new EnvironmentResolver(configSource, resources),
+                        new EnvironmentResolver(configSource, resources, podHost::readEnvFile),
                         new InformerServiceEnvSource(informers.of(Service.class)),
                         new ContainerSpecFactory(
                                 HostMemory.bytes(),

@@ -72,9 +72,13 @@ public final class SandboxSpecFactory {
                 "can't set `spec.hostUsers: false`, " + who + " does not support user namespaces");
     }
 
-    /** Returns the Pod's hostname, or else its name, truncated to the kernel's limit. */
+    /**
+     * Returns the Pod's hostnameOverride, or else its hostname or name, truncated to the kernel's
+     * limit.
+     */
     public static String hostname(Pod pod) {
-        var chosen = pod.getSpec().getHostname();
+        var override = pod.getSpec().getHostnameOverride();
+        var chosen = override == null ? pod.getSpec().getHostname() : override;
         var name = chosen == null || chosen.isEmpty() ? pod.getMetadata().getName() : chosen;
         return name.length() <= MAX_HOSTNAME_LENGTH
                 ? name

@@ -2,6 +2,7 @@ package dev.kaptan.agent.environment;
 
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.DownwardApiFields;
+import dev.kaptan.agent.reference.EnvFileSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 
@@ -29,9 +31,13 @@ import java.util.Map;
 public final class EnvironmentResolver {
     private final ConfigMapAndSecretSource configSource;
     private final ResourceFieldResolver resources;
+    private final EnvFileSource files;
 
     public EnvironmentResolver(
-            ConfigMapAndSecretSource configSource, ResourceFieldResolver resources) {
+            ConfigMapAndSecretSource configSource,
+            ResourceFieldResolver resources,
+            EnvFileSource files) {
+        this.files = files;
         this.configSource = configSource;
         this.resources = resources;
     }
@@ -105,9 +111,26 @@ public final class EnvironmentResolver {
         if (source.getSecretKeyRef() != null) {
             return fromSecret(pod, source.getSecretKeyRef());
         }
+        if (source.getFileKeyRef() != null) {
+            return fromFile(pod, source.getFileKeyRef());
+        }
         throw PodConfigException.of(
                 "environment variable %s: its source is not supported"
                         .formatted(variable.getName()));
+    }
+
+    private @Nullable String fromFile(Pod pod, FileKeySelector ref) {
+        var content = files.read(pod, ref);
+        if (content == null) {
+            return null;
+        }
+        var value = EnvFile.value(content, ref.getKey());
+        if (value == null && !Boolean.TRUE.equals(ref.getOptional())) {
+            throw PodConfigException.of(
+                    "environment variable key \"%s\" not found in file \"%s\""
+                            .formatted(ref.getKey(), ref.getPath()));
+        }
+        return value;
     }
 
     private @Nullable String fromConfigMap(Pod pod, ConfigMapKeySelector ref) {

@@ -44,7 +44,7 @@ final class GrpcProber {
         var channel =
                 NettyChannelBuilder.forAddress(address)
                         .usePlaintext()
-                        .userAgent("kube-probe/1.36")
+                        .userAgent("kube-probe/1.37")
                         .proxyDetector(server -> null)
                         .build();
         try {

@@ -82,7 +82,7 @@ final class HttpProber {
             var value = header.getValue() == null ? "" : header.getValue();
             headers.merge(canonical(header.getName()), value, (a, b) -> a + ", " + b);
         }
-        headers.putIfAbsent("User-Agent", "kube-probe/1.36");
+        headers.putIfAbsent("User-Agent", "kube-probe/1.37");
         headers.putIfAbsent("Accept", "*/*");
         headers.put("Connection", "close");
         return headers;

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.node;
 
 import dev.kaptan.agent.spec.QuantityFormatter;
+import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RuntimeInfo;
 
@@ -24,11 +25,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /** Builds this node's Node object. Has no side effects. */
 final class NodeObjectFactory {
-    /** The version that the agent reports; clients parse it as a semantic version. */
-    static final String KUBELET_VERSION = "v1.36.0+kaptan.1";
+    /** The latest release whose kubelet the agent implements. */
+    private static final int LATEST_MINOR = 37;
+
+    /** The release that enabled NodeDeclaredFeatures by default. */
+    private static final int FIRST_WITH_DECLARED_FEATURES = 36;
 
     /** The number of images in the Node status. Like upstream, only the largest are reported. */
     private static final int MAX_IMAGES = 50;
@@ -40,8 +45,14 @@ final class NodeObjectFactory {
     private static final String AGENT_ADDRESS = "kaptan.dev/agent-address";
 
     private final NodeSettings settings;
+    private final IntSupplier serverMinor;
 
-    NodeObjectFactory(NodeSettings settings) {
+    /**
+     * @param serverMinor the API server's minor version, which the node reports too, because a
+     *     kubelet must not be newer
+     */
+    NodeObjectFactory(NodeSettings settings, IntSupplier serverMinor) {
+        this.serverMinor = serverMinor;
         this.settings = settings;
     }
 
@@ -103,6 +114,10 @@ final class NodeObjectFactory {
                 .withNodeInfo(info(observed))
                 .withImages(images(observed.images()))
                 .withRuntimeHandlers(handlers(observed))
+                .withDeclaredFeatures(
+                        serverMinor.getAsInt() >= FIRST_WITH_DECLARED_FEATURES
+                                ? List.of(DeclaredFeatures.RESTART_ALL_CONTAINERS)
+                                : List.of())
                 .build();
     }
 
@@ -142,13 +157,16 @@ final class NodeObjectFactory {
         return new Quantity(Long.toString(amount), unit);
     }
 
-    private static NodeSystemInfo info(ObservedNode observed) {
+    private NodeSystemInfo info(ObservedNode observed) {
         var info =
                 new NodeSystemInfoBuilder()
                         .withMachineID(observed.hostId())
                         .withSystemUUID(observed.hostId())
                         .withBootID(observed.bootId())
-                        .withKubeletVersion(KUBELET_VERSION)
+                        .withKubeletVersion(
+                                "v1."
+                                        + Math.min(serverMinor.getAsInt(), LATEST_MINOR)
+                                        + ".0+kaptan.1")
                         .withKubeProxyVersion("");
         RuntimeInfo runtime = observed.runtime();
         return runtime == null

@@ -3,6 +3,7 @@ package dev.kaptan.agent.node;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.service.RootCause;
@@ -81,7 +82,7 @@ public final class NodeStatusReporter implements Runnable {
         this.informer = informer;
         this.collector = collector;
         this.settings = settings;
-        this.nodeFactory = new NodeObjectFactory(settings);
+        this.nodeFactory = new NodeObjectFactory(settings, new ServerRelease(client)::minor);
         this.leaseRenewer = new NodeLeaseRenewer(client, clock);
         this.events = events;
         this.warnings = warnings;
@@ -243,6 +244,7 @@ public final class NodeStatusReporter implements Runnable {
                 || !old.getAddresses().equals(fresh.getAddresses())
                 || !old.getImages().equals(fresh.getImages())
                 || !handlers(old).equals(handlers(fresh))
+                || !old.getDeclaredFeatures().equals(fresh.getDeclaredFeatures())
                 || !old.getNodeInfo().equals(fresh.getNodeInfo())
                 || !old.getDaemonEndpoints().equals(fresh.getDaemonEndpoints())
                 || !states(old.getConditions()).equals(states(fresh.getConditions()));

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.node;
 
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.runtime.RuntimeInfo;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -35,7 +36,7 @@ public final class SimulatedNodeReporter {
         this.client = client;
         this.name = settings.name();
         this.clock = clock;
-        factory = new NodeObjectFactory(settings);
+        factory = new NodeObjectFactory(settings, new ServerRelease(client)::minor);
         lease = new NodeLeaseRenewer(client, clock);
         observed =
                 new ObservedNode(

@@ -57,7 +57,8 @@ public final class SimulatedKubelet {
                         context.client(),
                         runtime,
                         context.script(),
-                        (plugin, took, succeeded) -> {});
+                        (plugin, took, succeeded) -> {},
+                        context.clock());
         cache = new RuntimePodCache(runtime, host::owns, duration -> {});
         factory =
                 new SimulatedPodWorkersFactory(

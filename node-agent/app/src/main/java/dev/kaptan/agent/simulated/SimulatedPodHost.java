@@ -2,6 +2,7 @@ package dev.kaptan.agent.simulated;
 
 import dev.kaptan.agent.api.ApiConfigMapAndSecretSource;
 import dev.kaptan.agent.api.ApiPersistentVolumeReader;
+import dev.kaptan.agent.api.CertificateApiClient;
 import dev.kaptan.agent.api.DraApiClient;
 import dev.kaptan.agent.device.DraApi;
 import dev.kaptan.agent.device.ResourceClaimValidator;
@@ -10,6 +11,7 @@ import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.volume.CertificateProjector;
 import dev.kaptan.agent.volume.VolumeOperationListener;
 import dev.kaptan.agent.volume.VolumeReferenceChecker;
 import dev.kaptan.agent.worker.PodHost;
@@ -19,6 +21,7 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
 
+import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,8 +38,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * A host without disk or drivers. A Pod still waits for the ConfigMaps, Secrets and claims that it
- * refers to. Every image is present unless the script says otherwise.
+ * A host without disk or drivers. A Pod still waits for the ConfigMaps, Secrets, certificates and
+ * claims that it refers to. Every image is present unless the script says otherwise.
  */
 public final class SimulatedPodHost implements PodHost {
 
@@ -59,14 +63,16 @@ public final class SimulatedPodHost implements PodHost {
             KubernetesClient client,
             ContainerRuntime runtime,
             PodScript script,
-            VolumeOperationListener listener) {
+            VolumeOperationListener listener,
+            InstantSource clock) {
         this.runtime = runtime;
         this.script = script;
         this.listener = listener;
         volumes =
                 new VolumeReferenceChecker(
                         new ApiConfigMapAndSecretSource(client),
-                        new ApiPersistentVolumeReader(client));
+                        new ApiPersistentVolumeReader(client),
+                        new CertificateProjector(new CertificateApiClient(client), clock));
         claims = new DraApiClient(client, node);
     }
 
@@ -121,6 +127,7 @@ public final class SimulatedPodHost implements PodHost {
     @Override
     public void remove(String uid) {
         prepared.remove(uid);
+        volumes.certificates().forget(uid);
     }
 
     @Override
@@ -156,6 +163,11 @@ public final class SimulatedPodHost implements PodHost {
     public List<Mount> mounts(
             Pod pod, PodContainer container, int attempt, Map<String, String> env) {
         return List.of();
+    }
+
+    @Override
+    public @Nullable String readEnvFile(Pod pod, FileKeySelector selector) {
+        return null;
     }
 
     @Override

@@ -22,7 +22,9 @@ final class HostsFile {
                         .append(ip)
                         .append('\t');
         var subdomain = pod.getSpec().getSubdomain();
-        if (subdomain != null && !subdomain.isEmpty()) {
+        if (subdomain != null
+                && !subdomain.isEmpty()
+                && pod.getSpec().getHostnameOverride() == null) {
             text.append(
                     "%s.%s.%s.svc.%s\t"
                             .formatted(

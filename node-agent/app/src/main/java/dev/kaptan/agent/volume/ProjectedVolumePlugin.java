@@ -16,17 +16,22 @@ import java.util.Objects;
  * directory.
  */
 final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
-    private static final int TOKEN_MODE = 0600;
+    private static final int SECRET_MODE = 0600;
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
 
     private final DownwardApiProjector fields;
     private final ProjectedTokenCache tokens;
+    private final CertificateProjector certificates;
 
     ProjectedVolumePlugin(
-            PodDirectories directories, DownwardApiProjector fields, ProjectedTokenCache tokens) {
+            PodDirectories directories,
+            DownwardApiProjector fields,
+            ProjectedTokenCache tokens,
+            CertificateProjector certificates) {
         super(directories);
         this.fields = fields;
         this.tokens = tokens;
+        this.certificates = certificates;
     }
 
     @Override
@@ -77,25 +82,43 @@ final class ProjectedVolumePlugin extends AtomicWriterVolumePlugin {
         if (source.getDownwardAPI() != null) {
             return fields.of(setup, source.getDownwardAPI().getItems(), mode);
         }
+        if (source.getClusterTrustBundle() != null) {
+            var bundle = source.getClusterTrustBundle();
+            return List.of(
+                    VolumeFile.of(bundle.getPath(), certificates.trustAnchors(bundle), mode));
+        }
+        if (source.getPodCertificate() != null) {
+            return certificates
+                    .credentialFiles(setup.pod(), setup.volume(), source.getPodCertificate())
+                    .entrySet()
+                    .stream()
+                    .map(file -> credential(setup, file.getKey(), file.getValue(), mode))
+                    .toList();
+        }
         throw PodConfigException.of(
                 "this source of a projected volume is not supported by this node");
     }
 
-    /**
-     * Creates the service account token file. If all containers run as one user, that user owns it.
-     * If the user or fsGroup is known, only they can read it, regardless of the volume's mode
-     * (kubernetes/kubernetes#82573).
-     */
     private VolumeFile token(
             VolumeSetupContext setup, ServiceAccountTokenProjection source, int mode) {
         long seconds =
                 Objects.requireNonNullElse(source.getExpirationSeconds(), DEFAULT_TOKEN_SECONDS);
-        var owner = PodRunAsUser.of(setup.pod());
         var token = tokens.request(setup.pod(), source.getAudience(), seconds).value();
+        return credential(setup, source.getPath(), token, mode);
+    }
+
+    /**
+     * Creates the file of a token or key. If all containers run as one user, that user owns it. If
+     * the user or fsGroup is known, only they can read it, regardless of the volume's mode
+     * (kubernetes/kubernetes#82573).
+     */
+    private static VolumeFile credential(
+            VolumeSetupContext setup, String path, String content, int mode) {
+        var owner = PodRunAsUser.of(setup.pod());
         return new VolumeFile(
-                source.getPath(),
-                token.getBytes(StandardCharsets.UTF_8),
-                owner == null && FsGroupPermissions.of(setup.pod()) == null ? mode : TOKEN_MODE,
+                path,
+                content.getBytes(StandardCharsets.UTF_8),
+                owner == null && FsGroupPermissions.of(setup.pod()) == null ? mode : SECRET_MODE,
                 owner);
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ public final class VolumeManager {
     private final ConfigMapAndSecretSource configSource;
     private final ConfigMapAndSecretSource cachedSource;
     private final ProjectedTokenCache tokens;
+    private final CertificateProjector certificates;
     private final CsiMounter drivers;
     private final ImageVolumeStore images;
     private final VolumeOperationListener listener;
@@ -50,6 +52,7 @@ public final class VolumeManager {
             ConfigMapAndSecretSource cachedSource,
             ResourceFieldResolver resources,
             ProjectedTokenCache tokens,
+            CertificateProjector certificates,
             PersistentVolumeReader claims,
             CsiMounter drivers,
             ImageVolumeStore images,
@@ -57,10 +60,12 @@ public final class VolumeManager {
         this.listener = listener;
         this.directories = directories;
         this.plugins =
-                new VolumePluginRegistry(directories, resources, tokens, claims, drivers, images);
+                new VolumePluginRegistry(
+                        directories, resources, tokens, certificates, claims, drivers, images);
         this.configSource = configSource;
         this.cachedSource = cachedSource;
         this.tokens = tokens;
+        this.certificates = certificates;
         this.drivers = drivers;
         this.images = images;
     }
@@ -185,6 +190,28 @@ public final class VolumeManager {
         }
     }
 
+    /**
+     * Reads a small file from one of the Pod's volumes. Returns "" if it does not exist.
+     *
+     * @throws PodConfigException if the file cannot be read safely
+     */
+    public String readFile(Pod pod, String volumeName, String file) {
+        var volume =
+                pod.getSpec().getVolumes().stream()
+                        .filter(each -> each.getName().equals(volumeName))
+                        .findFirst()
+                        .orElseThrow(() -> PodConfigException.notFound("volume", volumeName));
+        try {
+            return VolumeFileReader.read(path(pod, volume), file);
+        } catch (NoSuchFileException absent) {
+            return "";
+        } catch (IOException e) {
+            throw PodConfigException.of(
+                    "cannot read \"%s\" in volume \"%s\": %s"
+                            .formatted(file, volumeName, e.getMessage()));
+        }
+    }
+
     /** Returns whether the volume is read-only for containers. */
     boolean readOnly(Volume volume) {
         return plugins.of(volume).readOnly(volume);
@@ -246,6 +273,7 @@ public final class VolumeManager {
     public void remove(String uid) {
         release(uid);
         tokens.forget(uid);
+        certificates.forget(uid);
         try {
             HostMounts.unmountBelow(directories.of(uid));
             SafeTreeRemover.remove(directories.all(), uid);

@@ -17,6 +17,7 @@ final class VolumePluginRegistry {
             PodDirectories directories,
             ResourceFieldResolver resources,
             ProjectedTokenCache tokens,
+            CertificateProjector certificates,
             PersistentVolumeReader claims,
             CsiMounter drivers,
             ImageVolumeStore images) {
@@ -28,7 +29,7 @@ final class VolumePluginRegistry {
                         new ConfigMapVolumePlugin(directories),
                         new SecretVolumePlugin(directories),
                         new DownwardApiVolumePlugin(directories, fields),
-                        new ProjectedVolumePlugin(directories, fields, tokens),
+                        new ProjectedVolumePlugin(directories, fields, tokens, certificates),
                         new NfsVolumePlugin(directories),
                         new CsiInlineVolumePlugin(drivers),
                         new ImageVolumePlugin(images),

@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.api.model.VolumeProjection;
 
 /** Checks that the objects behind a Pod's volumes exist, without setting the volumes up. */
 public record VolumeReferenceChecker(
-        ConfigMapAndSecretSource configSource, PersistentVolumeReader claims) {
+        ConfigMapAndSecretSource configSource,
+        PersistentVolumeReader claims,
+        CertificateProjector certificates) {
 
     /**
      * Admission adds this ConfigMap to every Pod, but a cluster without TLS does not publish it.
@@ -46,10 +48,21 @@ public record VolumeReferenceChecker(
                     new KeySelection(
                             secret.getSecretName(), secret.getItems(), secret.getOptional(), 0));
         } else if (volume.getProjected() != null) {
-            volume.getProjected().getSources().forEach(each -> check(sources, each));
+            for (var source : volume.getProjected().getSources()) {
+                check(sources, source);
+                checkCertificates(pod, volume, source);
+            }
         } else if (volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null) {
             var resolver = new ClaimResolver(claims);
             resolver.volume(resolver.claim(pod, volume));
+        }
+    }
+
+    private void checkCertificates(Pod pod, Volume volume, VolumeProjection source) {
+        if (source.getClusterTrustBundle() != null) {
+            certificates.trustAnchors(source.getClusterTrustBundle());
+        } else if (source.getPodCertificate() != null) {
+            certificates.credentialFiles(pod, volume, source.getPodCertificate());
         }
     }
 

@@ -15,6 +15,7 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
 
+import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 
@@ -95,6 +96,11 @@ public record LocalPodHost(
     public List<Mount> mounts(
             Pod pod, PodContainer container, int attempt, Map<String, String> env) {
         return mountResolver.of(pod, container, attempt, env);
+    }
+
+    @Override
+    public String readEnvFile(Pod pod, FileKeySelector selector) {
+        return volumes.readFile(pod, selector.getVolumeName(), selector.getPath());
     }
 
     @Override

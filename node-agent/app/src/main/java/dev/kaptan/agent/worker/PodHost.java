@@ -1,6 +1,7 @@
 package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.image.ImagePullException;
+import dev.kaptan.agent.reference.EnvFileSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
 import dev.kaptan.agent.spec.PodContainer;
@@ -10,6 +11,7 @@ import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.Mount;
 
+import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 
@@ -80,6 +82,9 @@ public interface PodHost {
      * @throws PodConfigException if a mount cannot be set up as specified
      */
     List<Mount> mounts(Pod pod, PodContainer container, int attempt, Map<String, String> env);
+
+    /** Reads an env file from the Pod's volumes, as {@link EnvFileSource} specifies. */
+    @Nullable String readEnvFile(Pod pod, FileKeySelector selector);
 
     /** Adds the container's block volumes and claimed devices to its runtime spec. */
     ContainerSpec addDevices(ContainerSpec spec, Pod pod, PodContainer container);

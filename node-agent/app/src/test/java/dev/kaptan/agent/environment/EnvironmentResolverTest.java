@@ -50,7 +50,9 @@ class EnvironmentResolverTest {
     private static Map<String, String> of(Container container) {
         var pod = pod("Always", container);
         return new EnvironmentResolver(
-                        REFERENCES, new ResourceFieldResolver(Map.of("cpu", new Quantity("2"))))
+                        REFERENCES,
+                        new ResourceFieldResolver(Map.of("cpu", new Quantity("2"))),
+                        (owner, selector) -> "A='1'")
                 .of(
                         pod,
                         PodContainer.mainContainers(pod).getFirst(),

@@ -83,7 +83,10 @@ class UpstreamEnvironmentTest {
         pod.getSpec().setNodeName("n");
         var configSource = new RowConfigSource(upstreamCase);
         var environment =
-                new EnvironmentResolver(configSource, new ResourceFieldResolver(Map.of()));
+                new EnvironmentResolver(
+                        configSource,
+                        new ResourceFieldResolver(Map.of()),
+                        (owner, selector) -> null);
         var services = ServiceEnvVars.of(pod, configSource.services());
         var container = PodContainer.mainContainers(pod).getFirst();
         var addresses = new PodAddresses("192.0.2.1", "10.0.0.5");

@@ -53,7 +53,8 @@ class NodeObjectFactoryTest {
     private static NodeObjectFactory object(int nodesOnEngine) {
         return new NodeObjectFactory(
                 new NodeSettings(
-                        "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, nodesOnEngine));
+                        "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, nodesOnEngine),
+                () -> 37);
     }
 
     /** Every write notifies all watchers of Nodes. */
@@ -71,7 +72,8 @@ class NodeObjectFactoryTest {
     void annotatesTheAgentAddressOnlyWhileItDiffers() {
         var apart =
                 new NodeObjectFactory(
-                        new NodeSettings("n", "10.244.0.1", "127.0.0.2", 10250, Map.of(), 110, 1));
+                        new NodeSettings("n", "10.244.0.1", "127.0.0.2", 10250, Map.of(), 110, 1),
+                        () -> 37);
         var others = Map.of("example.com/rack", "7");
         var output = apart.annotations(others);
         assertThat(output)

@@ -182,7 +182,7 @@ class PvcVolumePluginTest {
 
     @Test
     void aSimulatedNodeAcceptsAnyBoundVolume() {
-        var checker = new VolumeReferenceChecker(null, claims);
+        var checker = new VolumeReferenceChecker(null, claims, null);
         claims.bound("local", data.resolve("gone").toString());
         claims.bound("csi", data.resolve("gone").toString());
         var driven = claims.volumes.get("pv-csi").getSpec();

@@ -90,6 +90,7 @@ class VolumeManagerTest {
                                 configSource, Duration.ofSeconds(30), clock),
                         new ResourceFieldResolver(Map.of()),
                         new ProjectedTokenCache(source, clock),
+                        new CertificateProjector(new FakeCertificateSource(), clock),
                         new FakePersistentVolumeReader(),
                         new CsiNodeFixture(data.resolve("kubelet")).volumes(),
                         images(configSource, clock),

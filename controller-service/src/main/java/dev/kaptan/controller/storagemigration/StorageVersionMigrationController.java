@@ -1,0 +1,162 @@
+package dev.kaptan.controller.storagemigration;
+
+import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.cache.Store;
+import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.client.workqueue.Controller;
+import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.controller.dynamic.ApiResource;
+import dev.kaptan.controller.dynamic.DiscoveryClient;
+import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.controller.loop.ControllerContext;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigration;
+import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigrationStatus;
+import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigrationStatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Carries out StorageVersionMigrations (KEP-4192). It sends each object an empty patch, on which
+ * the API server rewrites the object if its stored form is outdated.
+ */
+public final class StorageVersionMigrationController implements ControlLoop {
+
+    private static final String RUNNING = "Running";
+    private static final String SUCCEEDED = "Succeeded";
+    private static final String FAILED = "Failed";
+
+    private final ControllerContext context;
+    private final DynamicClient client;
+    private final Store<StorageVersionMigration> migrations;
+    private final Controller<ObjectKey> controller;
+
+    public StorageVersionMigrationController(ControllerContext shared) {
+        context = shared.of("storage-version-migrator-controller");
+        client = new DynamicClient(context.client());
+        controller =
+                context.controllers().controller("storage_version_migrator", 1, this::reconcile);
+        migrations =
+                context.informers()
+                        .ofOptional(StorageVersionMigration.class)
+                        .handle(
+                                InformerEventHandler.onAny(migration ->
+                                        controller.queue().add(ObjectKey.of(migration))))
+                        .store();
+    }
+
+    @Override
+    public void start() {
+        controller.start();
+    }
+
+    @Override
+    public void close() {
+        controller.close();
+    }
+
+    private ReconcileResult reconcile(ObjectKey key) throws InterruptedException {
+        var migration = migrations.get(key);
+        if (migration == null || isTrue(migration, SUCCEEDED) || isTrue(migration, FAILED)) {
+            return ReconcileResult.done();
+        }
+        var target = migration.getSpec().getResource();
+        String group = Objects.requireNonNullElse(target.getGroup(), "");
+        var discovered = new DiscoveryClient(client).resources();
+        ApiResource resource =
+                discovered.resources().stream()
+                        .filter(each ->
+                                each.group().equals(group)
+                                        && each.plural().equals(target.getResource()))
+                        .findFirst()
+                        .orElse(null);
+        if (resource == null
+                && discovered.failed().stream()
+                        .anyMatch(version -> version.startsWith(group + "/"))) {
+            return ReconcileResult.retry();
+        }
+        if (resource == null) {
+            finish(migration, FAILED, "resource does not exist in discovery");
+        } else if (!resource.verbs().containsAll(Set.of("list", "patch"))) {
+            finish(migration, FAILED, "resource does not support list and patch");
+        } else if (isTrue(migration, RUNNING)) {
+            migrate(migration, resource);
+        } else {
+            begin(migration, resource);
+        }
+        return ReconcileResult.done();
+    }
+
+    private static boolean isTrue(StorageVersionMigration migration, String type) {
+        return migration.getStatus() != null
+                && migration.getStatus().getConditions().stream()
+                        .anyMatch(each ->
+                                type.equals(each.getType()) && "True".equals(each.getStatus()));
+    }
+
+    private void begin(StorageVersionMigration migration, ApiResource resource)
+            throws InterruptedException {
+        var status = new StorageVersionMigrationStatusBuilder(migration.getStatus());
+        if (!status.hasResourceVersion()) {
+            status.withResourceVersion(client.resourceVersion(resource.path(null)));
+        }
+        write(
+                migration,
+                status.withConditions(condition(RUNNING, "True", "InProgress", "")).build());
+    }
+
+    private void migrate(StorageVersionMigration migration, ApiResource resource)
+            throws InterruptedException {
+        for (var object : client.list(resource.path(null))) {
+            var key = ObjectKey.of(object);
+            try {
+                client.mergePatch(resource.path(key.namespace(), key.name()), "{}");
+            } catch (KubernetesClientException rejection) {
+                if (isTransient(rejection.getCode())) {
+                    throw rejection;
+                }
+                finish(
+                        migration,
+                        FAILED,
+                        "cannot rewrite " + key + ": " + FailureMessage.of(rejection));
+                return;
+            }
+        }
+        finish(migration, SUCCEEDED, "");
+    }
+
+    private static boolean isTransient(int code) {
+        return code < 400 || code >= 500 || code == 409 || code == 429;
+    }
+
+    private void finish(StorageVersionMigration migration, String outcome, String message) {
+        write(
+                migration,
+                new StorageVersionMigrationStatusBuilder(migration.getStatus())
+                        .withConditions(
+                                condition(RUNNING, "False", outcome, ""),
+                                condition(outcome, "True", outcome, message))
+                        .build());
+    }
+
+    private Condition condition(String type, String status, String reason, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason("StorageVersionMigration" + reason)
+                .withMessage(message)
+                .withLastTransitionTime(ApiTimestamps.seconds(context.clock().instant()))
+                .build();
+    }
+
+    private void write(StorageVersionMigration migration, StorageVersionMigrationStatus status) {
+        context.client().resource(migration.edit().withStatus(status).build()).updateStatus();
+    }
+}
