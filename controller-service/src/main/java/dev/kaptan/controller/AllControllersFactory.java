@@ -45,6 +45,7 @@ import dev.kaptan.controller.storagemigration.StorageVersionMigrationController;
 import dev.kaptan.controller.tainteviction.TaintEvictionController;
 import dev.kaptan.controller.tokensecret.TokenSecretController;
 import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
+import dev.kaptan.controller.volumeprotection.AttributesClassProtectionController;
 import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 
 import java.util.ArrayList;
@@ -153,6 +154,9 @@ final class AllControllersFactory implements ControlLoopFactory {
                     new Entry(
                             "persistentvolume-protection-controller",
                             (all, context) -> new VolumeProtectionController(context)),
+                    new Entry(
+                            "volumeattributesclass-protection-controller",
+                            (all, context) -> new AttributesClassProtectionController(context)),
                     new Entry(
                             "ephemeral-volume-controller",
                             (all, context) -> new EphemeralVolumeController(context)),

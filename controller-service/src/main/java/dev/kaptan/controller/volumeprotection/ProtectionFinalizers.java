@@ -2,6 +2,7 @@ package dev.kaptan.controller.volumeprotection;
 
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
+import dev.kaptan.controller.dynamic.DynamicClient;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -13,11 +14,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
-/** Computes the protection finalizers that a claim or volume should have. Has no side effects. */
+/** Computes and writes the protection finalizers that an object should have. */
 final class ProtectionFinalizers {
     static final String PVC_PROTECTION = "kubernetes.io/pvc-protection";
     static final String PV_PROTECTION = "kubernetes.io/pv-protection";
+
+    static final String VAC_PROTECTION = "kubernetes.io/vac-protection";
 
     private ProtectionFinalizers() {}
 
@@ -53,5 +57,17 @@ final class ProtectionFinalizers {
 
     static boolean isUsed(PersistentVolume volume) {
         return volume.getStatus() != null && "Bound".equals(volume.getStatus().getPhase());
+    }
+
+    /** Writes the desired finalizers, unless the object has changed since it was cached. */
+    static void update(
+            DynamicClient client, HasMetadata object, String finalizer, boolean used, String path)
+            throws InterruptedException {
+        var desired = desiredFinalizers(object, finalizer, used);
+        if (desired != null) {
+            var version = object.getMetadata().getResourceVersion();
+            var metadata = Map.of("resourceVersion", version, "finalizers", desired);
+            client.update(path, "", client.json(Map.of("metadata", metadata)));
+        }
     }
 }

@@ -22,7 +22,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Map;
 
 /**
  * Reconciles the protection finalizers of PersistentVolumeClaims and PersistentVolumes. Before it
@@ -102,7 +101,7 @@ public final class VolumeProtectionController implements ControlLoop {
                 }
             }
             try {
-                write(
+                ProtectionFinalizers.update(
                         claimsWriter,
                         claim,
                         ProtectionFinalizers.PVC_PROTECTION,
@@ -135,7 +134,7 @@ public final class VolumeProtectionController implements ControlLoop {
     private ReconcileResult syncVolume(String name) throws InterruptedException {
         var volume = volumes.get(null, name);
         if (volume != null) {
-            write(
+            ProtectionFinalizers.update(
                     volumesWriter,
                     volume,
                     ProtectionFinalizers.PV_PROTECTION,
@@ -143,17 +142,6 @@ public final class VolumeProtectionController implements ControlLoop {
                     "/api/v1/persistentvolumes/" + name);
         }
         return ReconcileResult.done();
-    }
-
-    private static void write(
-            DynamicClient client, HasMetadata object, String finalizer, boolean used, String path)
-            throws InterruptedException {
-        var desired = ProtectionFinalizers.desiredFinalizers(object, finalizer, used);
-        if (desired != null) {
-            var version = object.getMetadata().getResourceVersion();
-            var metadata = Map.of("resourceVersion", version, "finalizers", desired);
-            client.update(path, "", client.json(Map.of("metadata", metadata)));
-        }
     }
 
     /** Enqueues the namespace if a claim's deletion may have been waiting for this Pod. */

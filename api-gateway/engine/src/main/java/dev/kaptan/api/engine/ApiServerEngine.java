@@ -281,7 +281,11 @@ final class ApiServerEngine implements ApiServer {
                 new DeleteHandler(deletion, encoder),
                 new DeleteCollectionHandler(deletion, encoder),
                 subresources(pipeline, deletion, admission, encoder),
-                new ReviewHandler(authorizer, roles, TokenAuthenticator.union(authenticators)),
+                new ReviewHandler(
+                        authorizer,
+                        roles,
+                        TokenAuthenticator.union(authenticators),
+                        config.clock()),
                 new MetricsApi(resources, config.usage(), config.clock()),
                 new ComponentStatusHandler(health::storeFailure, config.components(), encoder));
     }

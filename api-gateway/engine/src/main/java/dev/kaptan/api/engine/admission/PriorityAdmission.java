@@ -70,6 +70,12 @@ public final class PriorityAdmission implements AdmissionPlugin {
                     "the integer value of priority (%d) must not be provided in pod spec; priority admission controller computed %d from the given PriorityClass name"
                             .formatted(given.asInt(), priority.value()));
         }
+        JsonNode policy = spec.path("preemptionPolicy");
+        if (policy.isString() && !policy.asString().equals(priority.preemptionPolicy())) {
+            throw request.forbidden(
+                    "the string value of PreemptionPolicy (%s) must not be provided in pod spec; priority admission controller computed %s from the given PriorityClass name"
+                            .formatted(policy.asString(), priority.preemptionPolicy()));
+        }
         if (!priority.className().isEmpty()) {
             spec.put("priorityClassName", priority.className());
         }

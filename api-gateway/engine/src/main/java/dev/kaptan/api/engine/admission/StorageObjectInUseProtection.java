@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.json.Json;
 
 /**
- * Adds the in-use protection finalizers to new PersistentVolumeClaims and PersistentVolumes.
- * Controllers remove them later.
+ * Adds the in-use protection finalizers to new PersistentVolumeClaims, PersistentVolumes and
+ * VolumeAttributesClasses. Controllers remove them later.
  */
 public final class StorageObjectInUseProtection implements AdmissionPlugin {
 
@@ -23,6 +23,8 @@ public final class StorageObjectInUseProtection implements AdmissionPlugin {
             protect(request, "kubernetes.io/pvc-protection");
         } else if (request.isFor("", "persistentvolumes")) {
             protect(request, "kubernetes.io/pv-protection");
+        } else if (request.isFor("storage.k8s.io", "volumeattributesclasses")) {
+            protect(request, "kubernetes.io/vac-protection");
         }
     }
 

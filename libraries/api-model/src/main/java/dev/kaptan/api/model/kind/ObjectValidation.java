@@ -28,8 +28,8 @@ public final class ObjectValidation {
                     "admissionregistration.k8s.io",
                     "apiregistration.k8s.io",
                     "coordination.k8s.io",
-                    "policy",
-                    "rbac.authorization.k8s.io");
+                    "node.k8s.io",
+                    "policy");
 
     private ObjectValidation() {}
 

@@ -108,7 +108,7 @@ final class PolicyAndMiscCells {
         String name = reference.path("name").asString("");
         if (!name.isEmpty()) {
             String namespace = reference.path("namespace").asString("");
-            return namespace.isEmpty() ? name : namespace + "/" + name;
+            return (namespace.isEmpty() ? "*" : namespace) + "/" + name;
         }
         return reference.has("selector")
                 ? WorkloadCells.expressions(reference.path("selector"))

@@ -95,11 +95,12 @@ final class VolumeCells {
     }
 
     private static String tokens(ObjectNode driver) {
-        String audiences =
-                Json.objectsAt(driver, "spec", "tokenRequests").stream()
+        List<ObjectNode> requests = Json.objectsAt(driver, "spec", "tokenRequests");
+        return requests.isEmpty()
+                ? "<unset>"
+                : requests.stream()
                         .map(request -> request.path("audience").asString(""))
                         .collect(Collectors.joining(","));
-        return CellFunction.orElse(audiences, "<unset>");
     }
 
     private static String texts(JsonNode array) {

@@ -14,6 +14,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.write.RequestBodyDecoder;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
@@ -21,6 +22,7 @@ import dev.kaptan.api.model.status.ApiException;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 
@@ -33,6 +35,7 @@ public final class ReviewHandler {
     private final Authorizer authorizer;
     private final RbacAuthorizer roles;
     private final TokenAuthenticator authenticator;
+    private final Clock clock;
 
     /**
      * Creates the handler.
@@ -40,7 +43,11 @@ public final class ReviewHandler {
      * @param roles the source of the rules in SelfSubjectRulesReviews
      */
     public ReviewHandler(
-            Authorizer authorizer, RbacAuthorizer roles, TokenAuthenticator authenticator) {
+            Authorizer authorizer,
+            RbacAuthorizer roles,
+            TokenAuthenticator authenticator,
+            Clock clock) {
+        this.clock = clock;
         this.authorizer = authorizer;
         this.roles = roles;
         this.authenticator = authenticator;
@@ -63,7 +70,11 @@ public final class ReviewHandler {
                             "SubjectAccessReview",
                             "LocalSubjectAccessReview" ->
                             access(resource.kind().kind(), request, spec);
-                    case "SelfSubjectRulesReview" -> rules(user, spec);
+                    case "SelfSubjectRulesReview" -> {
+                        review.putObject("metadata");
+                        review.putObject("spec");
+                        yield rules(user, spec);
+                    }
                     case "TokenReview" -> token(spec);
                     default -> throw ApiException.unknownPath();
                 };
@@ -71,8 +82,10 @@ public final class ReviewHandler {
         return ResponseEncoder.tree(201, review, format, List.of());
     }
 
-    private static ObjectNode self(ObjectNode review, User user) {
+    private ObjectNode self(ObjectNode review, User user) {
         review.remove("spec");
+        review.putObject("metadata")
+                .put("creationTimestamp", MetadataFields.format(clock.instant()));
         ObjectNode status = Json.object();
         status.set("userInfo", ReviewUserInfo.toJson(user));
         return status;
@@ -146,12 +159,15 @@ public final class ReviewHandler {
         List<String> audiences =
                 spec.path("audiences").valueStream().map(a -> a.asString("")).toList();
         ObjectNode status = Json.object();
+        status.putObject("user");
         try {
             Identity identity = authenticator.authenticate(token, audiences);
             if (identity != null) {
                 status.put("authenticated", true);
                 status.set("user", ReviewUserInfo.toJson(identity.user().authenticated()));
                 putStrings(status, "audiences", identity.audiences());
+            } else {
+                status.put("error", "invalid bearer token");
             }
         } catch (InvalidTokenException e) {
             status.put("error", "[invalid bearer token, " + e.getMessage() + "]");

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.endpoints.output;
 import dev.kaptan.api.engine.endpoints.output.OutputFormat.IncludeObjectPolicy;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.table.PodRowConditions;
 import dev.kaptan.api.model.table.TableConverter;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -63,6 +64,9 @@ final class ObjectViews {
     static ObjectNode row(Kind kind, ObjectNode object, IncludeObjectPolicy include, Clock clock) {
         ObjectNode row = Json.object();
         row.set("cells", TableConverter.cells(kind, object, clock.instant()));
+        if (kind.group().isEmpty() && kind.kind().equals("Pod")) {
+            PodRowConditions.addTo(row, object);
+        }
         switch (include) {
             case NONE -> {}
             case METADATA -> row.set("object", partialMetadata(object));

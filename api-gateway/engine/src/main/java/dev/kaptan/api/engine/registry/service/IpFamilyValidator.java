@@ -53,8 +53,14 @@ final class IpFamilyValidator {
             }
         }
         if (!errors.isEmpty()) {
-            ClusterIpValidation.validate(new Field(spec, "spec", errors));
-            throw ApiException.invalid("", "Service", request.name(), errors.causes());
+            // As upstream, reports malformed fields instead of their consequences.
+            var malformed = new FieldErrors();
+            ClusterIpValidation.validate(new Field(spec, "spec", malformed));
+            throw ApiException.invalid(
+                    "",
+                    "Service",
+                    request.name(),
+                    (malformed.isEmpty() ? errors : malformed).causes());
         }
     }
 

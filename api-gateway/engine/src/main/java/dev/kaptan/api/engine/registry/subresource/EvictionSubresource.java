@@ -58,9 +58,7 @@ public final class EvictionSubresource {
         OutputFormat format = OutputFormat.negotiateObject(request);
         DecodedObject body = RequestBodyDecoder.object(evictionKind, LEGACY_VERSION, request);
         WriteTarget target = WriteTarget.of(pods, request);
-        if (MetadataFields.name(body.object()).isEmpty()) {
-            MetadataFields.of(body.object()).put("name", target.name());
-        }
+
         List<String> warnings = admission.admit(target, body, created -> prepare(target, created));
         evict(target, DeletionOptions.of(body.object().path("deleteOptions"), target.dryRun()));
         ObjectNode status = Json.object();

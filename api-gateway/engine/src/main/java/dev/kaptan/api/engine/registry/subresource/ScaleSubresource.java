@@ -155,7 +155,7 @@ public final class ScaleSubresource {
     private static ObjectNode scaled(
             WriteTarget target, ScaleView view, ObjectNode old, ObjectNode scale) {
         RequestBodyDecoder.alignNamespace(scale, target);
-        RequestBodyDecoder.alignName(scale, target);
+        RequestBodyDecoder.requireName(scale, target);
         ObjectNode scaled = old.deepCopy();
         ScaleView.copyPreconditions(scale, scaled);
         view.copyReplicas(scale, scaled);

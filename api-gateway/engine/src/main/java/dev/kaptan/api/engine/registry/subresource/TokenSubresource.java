@@ -170,8 +170,10 @@ public final class TokenSubresource {
     private BoundObjects bound(ObjectNode account, JsonNode ref) {
         String namespace = MetadataFields.namespace(account);
         String name = ref.path("name").asString("");
+        if (!ref.isObject()) {
+            return new BoundObjects(null, null, null);
+        }
         return switch (ref.path("kind").asString("")) {
-            case "" -> new BoundObjects(null, null, null);
             case "Pod" -> boundToPod(account, object("pods", namespace, name, ref));
             case "Secret" ->
                     new BoundObjects(
@@ -179,7 +181,7 @@ public final class TokenSubresource {
             case "Node" -> new BoundObjects(null, null, reference(object("nodes", "", name, ref)));
             default ->
                     throw ApiException.badRequest(
-                            "cannot bind token to object of type " + ref.path("kind").asString());
+                            "cannot bind token to object of type " + ref.path("kind").asString(""));
         };
     }
 

@@ -133,6 +133,8 @@ record HpaV1Conversion() implements StorageConversion {
             if (measured != null) {
                 status.putArray("currentMetrics")
                         .add(CpuUtilizationMetric.status(measured.asInt()));
+            } else {
+                status.putNull("currentMetrics");
             }
         }
         ANNOTATED_FIELDS.forEach((suffix, path) -> {

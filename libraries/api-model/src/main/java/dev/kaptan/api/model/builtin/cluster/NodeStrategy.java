@@ -84,19 +84,19 @@ public final class NodeStrategy implements KindStrategy {
         Field ranges = new Field(node, "", errors).get("spec", "podCIDRs");
         ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text, release)));
         IpFields.requireDistinctFamilies(ranges, Json.strings(ranges.value()), "CIDR");
-        validateResources(new Field(node, "", errors).get("status"));
-        DeclaredFeaturesValidation.validate(
-                new Field(node, "", errors).get("status", "declaredFeatures"));
+        Field status = new Field(node, "", errors).get("status");
+        validateResources(status);
+        Field swap = status.get("nodeInfo", "swap", "capacity");
+        if (swap.isSet()) {
+            swap.reportedAt("metadata.nodeSwapStatus.capacity").requirePositive();
+        }
+        DeclaredFeaturesValidation.validate(status.get("declaredFeatures"));
         return errors.causes();
     }
 
     private static void validateResources(Field status) {
         for (Field list : List.of(status.get("capacity"), status.get("allocatable"))) {
             list.keys().forEach(name -> ResourceNames.validateAmount(name, list.get(name)));
-        }
-        Field swap = status.get("nodeInfo", "swap", "capacity");
-        if (swap.isSet()) {
-            swap.reportedAt("metadata.nodeSwapStatus.capacity").requirePositive();
         }
     }
 

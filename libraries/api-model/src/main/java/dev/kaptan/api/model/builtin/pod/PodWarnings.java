@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 /** Produces upstream's warnings for valid Pods and Pod templates. */
 public final class PodWarnings {
+    private static final int MAX_COMPARED_PORTS = 8;
     private static final String[] BYTES = {"memory", "ephemeral-storage"};
 
     private final List<String> warnings = new ArrayList<>();
@@ -177,7 +178,7 @@ public final class PodWarnings {
     }
 
     private void checkPorts(List<Field> ports) {
-        var byNumber = new HashMap<String, Field>();
+        var byNumber = new HashMap<String, List<Field>>();
         var byName = new HashMap<String, Field>();
         for (Field port : ports) {
             String name = port.get("name").text();
@@ -191,16 +192,21 @@ public final class PodWarnings {
                                                 port.get("protocol").text(),
                                                 port.get("hostIP").text())));
             }
-            Field earlier =
-                    byNumber.putIfAbsent(
-                            port.get("containerPort").text() + port.get("protocol").text(), port);
-            if (earlier != null) {
-                add(
-                        Stream.ofNullable(conflict(port, earlier))
-                                .map(kind ->
-                                        port.warning(
-                                                kind + " port definition with " + earlier.path())));
+            List<Field> earlier =
+                    byNumber.computeIfAbsent(
+                            port.get("containerPort").text() + port.get("protocol").text(),
+                            key -> new ArrayList<>());
+            for (Field other : earlier) {
+                String kind = conflict(port, other);
+                if (kind != null) {
+                    warnings.add(port.warning(kind + " port definition with " + other.path()));
+                }
             }
+            // Bounds the warnings of a Pod that repeats one port many times.
+            if (earlier.size() < MAX_COMPARED_PORTS) {
+                earlier.add(port);
+            }
+
             Field namesake = name.isEmpty() ? null : byName.putIfAbsent(name, port);
             if (namesake != null) {
                 warnings.add(

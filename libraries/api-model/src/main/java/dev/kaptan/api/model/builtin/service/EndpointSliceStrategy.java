@@ -78,7 +78,7 @@ public final class EndpointSliceStrategy extends GenerationStrategy {
         for (Field address : addresses.items()) {
             if (type.equals("FQDN")) {
                 address.checkRequired(EndpointSliceStrategy::domainName);
-            } else if (!IpAddress.isValid(address.text())) {
+            } else if (!IpFields.address(address.text()).isEmpty()) {
                 address.check(IpFields::address);
             } else if (IpAddress.isIpv4(address.text()) != type.equals("IPv4")) {
                 address.reportedAt(addresses.path()).invalid("must be an " + type + " address");

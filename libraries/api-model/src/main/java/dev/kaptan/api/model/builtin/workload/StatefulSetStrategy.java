@@ -120,11 +120,13 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
     @Override
     JsonNode effectiveTemplate(JsonNode spec) {
         List<ObjectNode> claims = Json.objectsAt(spec, "volumeClaimTemplates");
-        if (claims.isEmpty() || !(spec.path("template") instanceof ObjectNode stated)) {
+        if (!(spec.path("template") instanceof ObjectNode stated)) {
             return spec.path("template");
         }
         ObjectNode template = stated.deepCopy();
         ObjectNode pod = Json.ensureObject(template, "spec");
+        // The controller overwrites these fields.
+        pod.remove(List.of("hostname", "subdomain"));
         List<ObjectNode> own = Json.objectsAt(pod, "volumes");
         ArrayNode volumes = pod.putArray("volumes");
         var names = new HashSet<String>();
