@@ -2,6 +2,7 @@ group: resource.k8s.io
 version: v1
 kind: DeviceClass
 plural: deviceclasses
+showsDeleted: true
 singular: deviceclass
 scope: Cluster
 storage: deviceclasses

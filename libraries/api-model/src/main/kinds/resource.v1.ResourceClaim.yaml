@@ -3,6 +3,7 @@ version: v1
 kind: ResourceClaim
 model: ResourceV1ResourceClaim
 plural: resourceclaims
+showsDeleted: true
 singular: resourceclaim
 scope: Namespaced
 storage: resourceclaims

@@ -2,6 +2,7 @@ group: resource.k8s.io
 version: v1
 kind: ResourceClaimTemplate
 plural: resourceclaimtemplates
+showsDeleted: true
 singular: resourceclaimtemplate
 scope: Namespaced
 storage: resourceclaimtemplates

@@ -2,6 +2,7 @@ group: resource.k8s.io
 version: v1
 kind: ResourceSlice
 plural: resourceslices
+showsDeleted: true
 singular: resourceslice
 scope: Cluster
 storage: resourceslices

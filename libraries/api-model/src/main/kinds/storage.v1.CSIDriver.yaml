@@ -2,6 +2,7 @@ group: storage.k8s.io
 version: v1
 kind: CSIDriver
 plural: csidrivers
+showsDeleted: true
 singular: csidriver
 scope: Cluster
 storage: csidrivers

@@ -2,6 +2,7 @@ group: storage.k8s.io
 version: v1
 kind: CSINode
 plural: csinodes
+showsDeleted: true
 singular: csinode
 scope: Cluster
 storage: csinodes

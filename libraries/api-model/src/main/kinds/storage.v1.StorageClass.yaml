@@ -2,6 +2,7 @@ group: storage.k8s.io
 version: v1
 kind: StorageClass
 plural: storageclasses
+showsDeleted: true
 singular: storageclass
 shortNames: [sc]
 scope: Cluster

@@ -2,6 +2,7 @@ group: storage.k8s.io
 version: v1
 kind: VolumeAttachment
 plural: volumeattachments
+showsDeleted: true
 singular: volumeattachment
 scope: Cluster
 storage: volumeattachments

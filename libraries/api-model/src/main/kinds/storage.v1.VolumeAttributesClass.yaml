@@ -2,6 +2,7 @@ group: storage.k8s.io
 version: v1
 kind: VolumeAttributesClass
 plural: volumeattributesclasses
+showsDeleted: true
 singular: volumeattributesclass
 shortNames: [vac]
 scope: Cluster

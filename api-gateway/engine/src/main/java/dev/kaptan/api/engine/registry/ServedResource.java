@@ -5,8 +5,11 @@ import dev.kaptan.api.engine.storage.KeyValueStore.WriteOutcome;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
+import dev.kaptan.api.model.apply.FieldManager;
+import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.StorageConversion;
@@ -19,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -229,6 +233,21 @@ public final class ServedResource {
                 conversion == null
                         ? kind.apiVersion()
                         : conversion.group() + "/" + conversion.version());
+    }
+
+    /**
+     * Writes a status that the API server itself has changed, as the field manager of upstream's.
+     */
+    public ConditionalWriteResult writeStatus(
+            String key, ObjectNode object, StoredObject old, Instant now) {
+        var writer =
+                new WriteInfo(
+                        "kube-apiserver",
+                        "status",
+                        kind().apiVersion(),
+                        MetadataFields.format(now));
+        new FieldManager(this::convert, writer).update(old.object(), object);
+        return write(key, object, old.revision());
     }
 
     /** Deletes an object if its revision is still {@code expected}. */

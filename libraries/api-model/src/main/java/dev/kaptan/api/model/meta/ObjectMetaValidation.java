@@ -58,8 +58,11 @@ public final class ObjectMetaValidation {
         }
     }
 
+    /** Replaces two characters, as upstream does, so that a name of the maximum length fits. */
     private static String withoutTrailingDash(String prefix) {
-        return prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 1) + "a" : prefix;
+        return prefix.length() > 1 && prefix.endsWith("-")
+                ? prefix.substring(0, prefix.length() - 2) + "a"
+                : prefix;
     }
 
     private static void validateCommon(JsonNode metadata, FieldErrors errors) {

@@ -124,8 +124,13 @@ public final class Schema {
         return target().omittedWhenEmpty().contains(field);
     }
 
-    /** Returns the fields that upstream's Go type always writes, each with its value when it is unset. */
-    Map<String, JsonNode> zeroValues() { return target().zeroValues(); }
+    /**
+     * Returns the fields that upstream's Go type always writes, each with its value when it is
+     * unset.
+     */
+    Map<String, JsonNode> zeroValues() {
+        return target().zeroValues();
+    }
 
     public boolean intOrString() {
         return target().intOrString();
@@ -160,6 +165,6 @@ public final class Schema {
 
     /** Returns whether server-side apply replaces this map or object as a whole. */
     public boolean atomicMap() {
-        return attributes.atomicMap() || target().atomicMap();
+        return (attributes.mapType().isEmpty() ? target() : attributes).mapType().equals("atomic");
     }
 }

@@ -30,8 +30,9 @@ record SchemaAttributes(
         List<String> listMapKeys,
         Set<String> patchStrategies,
         String patchMergeKey,
-        boolean atomicMap,
-        Set<String> omittedWhenEmpty, Map<String, JsonNode> zeroValues) {
+        String mapType,
+        Set<String> omittedWhenEmpty,
+        Map<String, JsonNode> zeroValues) {
 
     SchemaAttributes {
         properties =

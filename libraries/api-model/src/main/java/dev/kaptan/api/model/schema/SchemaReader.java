@@ -72,8 +72,9 @@ public final class SchemaReader {
                 Json.strings(json.path("x-kubernetes-list-map-keys")),
                 patchStrategies(json.path("x-kubernetes-patch-strategy").asString("")),
                 json.path("x-kubernetes-patch-merge-key").asString(""),
-                json.path("x-kubernetes-map-type").asString("").equals("atomic"),
-                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))), zeroValues(json));
+                json.path("x-kubernetes-map-type").asString(""),
+                Set.copyOf(Json.strings(json.path(Schema.OMITTED_WHEN_EMPTY))),
+                zeroValues(json));
     }
 
     /** Leaves out the fields that the schema's release does not have. */

@@ -36,7 +36,8 @@ final class VolumeCells {
                             "claimCapacity",
                             CellFunction.text(claim ->
                                     isBound(claim)
-                                            ? Json.text(claim, "status", "capacity", "storage")
+                                            ? Json.at(claim, "status", "capacity", "storage")
+                                                    .asString("0")
                                             : "")),
                     Map.entry(
                             "claimAccessModes",

@@ -91,7 +91,7 @@ final class QuotaLedger {
                 accounts.compute(
                         key,
                         (same, open) ->
-                                (open == null ? new QuotaUsageBatcher(quotas, key) : open)
+                                (open == null ? new QuotaUsageBatcher(quotas, key, clock) : open)
                                         .retain());
         try {
             return batcher.submit(usageChange);

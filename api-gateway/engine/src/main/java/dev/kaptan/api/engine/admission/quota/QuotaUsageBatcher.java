@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -37,13 +38,15 @@ final class QuotaUsageBatcher {
 
     private final ServedResource quotas;
     private final String key;
+    private final Clock clock;
     private final Queue<PendingCharge> queue = new ConcurrentLinkedQueue<>();
     private final CoalescedCall<Boolean> flush = CoalescedCall.ofBlocking(this::flushBatch);
 
     /** The reference count, guarded by the map in {@link QuotaLedger}. */
     private int users;
 
-    QuotaUsageBatcher(ServedResource quotas, String key) {
+    QuotaUsageBatcher(ServedResource quotas, String key, Clock clock) {
+        this.clock = clock;
         this.quotas = quotas;
         this.key = key;
     }
@@ -101,7 +104,8 @@ final class QuotaUsageBatcher {
             }
             if (batchResult.changesNothing()) {
                 base = quotas.read(key);
-            } else if (quotas.write(key, with(base, batchResult.quota().used()), base.revision())
+            } else if (quotas.writeStatus(
+                            key, with(base, batchResult.quota().used()), base, clock.instant())
                     instanceof ConditionalWriteResult.Conflict(@Nullable StoredObject current)) {
                 base = current;
             } else {

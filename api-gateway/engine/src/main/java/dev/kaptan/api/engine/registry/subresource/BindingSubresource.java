@@ -148,7 +148,7 @@ public final class BindingSubresource {
                         .filter(c -> c.path("type").asString("").equals("PodScheduled"))
                         .findFirst()
                         .orElseGet(conditions::addObject);
-        scheduled.remove(List.of("reason", "message"));
+        scheduled.remove(List.of("reason", "message", "observedGeneration"));
         scheduled
                 .put("type", "PodScheduled")
                 .put("status", "True")

@@ -90,7 +90,7 @@ final class DisruptionBudgetEnforcer {
             if (next == null || dryRun) {
                 return;
             }
-            switch (budgets.write(key, next, old.revision())) {
+            switch (budgets.writeStatus(key, next, old, clock.instant())) {
                 case ConditionalWriteResult.Done done -> {
                     return;
                 }
@@ -133,7 +133,21 @@ final class DisruptionBudgetEnforcer {
         }
         disrupted.put(MetadataFields.name(pod), MetadataFields.format(clock.instant()));
         status.put("disruptionsAllowed", allowed - 1);
+        if (allowed == 1) {
+            markExhausted(status);
+        }
         return next;
+    }
+
+    private void markExhausted(ObjectNode status) {
+        for (ObjectNode condition : Json.objectsAt(status, "conditions")) {
+            if (Json.text(condition, "type").equals("DisruptionAllowed")) {
+                condition
+                        .put("status", "False")
+                        .put("reason", "InsufficientPods")
+                        .put("lastTransitionTime", MetadataFields.format(clock.instant()));
+            }
+        }
     }
 
     /** Returns whether an unready Pod may be evicted without using the budget. */

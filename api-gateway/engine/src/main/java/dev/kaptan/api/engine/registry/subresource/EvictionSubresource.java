@@ -111,6 +111,7 @@ public final class EvictionSubresource {
                     .put("status", "True")
                     .put("reason", "EvictionByEvictionAPI")
                     .put("message", "Eviction API: evicting")
+                    .putNull("lastProbeTime")
                     .put("lastTransitionTime", MetadataFields.format(clock.instant()));
             switch (target.resource().write(target.key(), marked, old.revision())) {
                 case ConditionalWriteResult.Done(StoredObject done) -> {

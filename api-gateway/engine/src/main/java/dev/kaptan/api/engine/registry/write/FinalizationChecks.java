@@ -20,9 +20,12 @@ final class FinalizationChecks {
 
     /** Returns whether an object has metadata finalizers or, for a Namespace, spec finalizers. */
     static boolean hasFinalizers(Kind kind, ObjectNode object) {
-        return !MetadataFields.finalizers(object).isEmpty()
-                || (kind.group().isEmpty()
-                        && kind.plural().equals("namespaces")
-                        && !Json.at(object, "spec", "finalizers").isEmpty());
+        return !MetadataFields.finalizers(object).isEmpty() || hasSpecFinalizers(kind, object);
+    }
+
+    static boolean hasSpecFinalizers(Kind kind, ObjectNode object) {
+        return kind.group().isEmpty()
+                && kind.plural().equals("namespaces")
+                && !Json.at(object, "spec", "finalizers").isEmpty();
     }
 }

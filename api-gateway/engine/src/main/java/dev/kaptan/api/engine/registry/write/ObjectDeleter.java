@@ -117,6 +117,9 @@ public final class ObjectDeleter {
         Long grace = kind.strategy().gracePeriodSeconds(object, requested);
         if (MetadataFields.isDeleting(object)) {
             shortenGrace(object, requested);
+            if (!FinalizationChecks.hasSpecFinalizers(kind, object)) {
+                MetadataFields.of(object).putIfAbsent("deletionGracePeriodSeconds", Json.number(0));
+            }
         } else {
             mark(kind, object, grace == null ? 0 : Math.min(grace, MAX_GRACE_SECONDS));
             kind.strategy().prepareForDeletion(object, old, clock.instant());
