@@ -31,6 +31,7 @@ import dev.kaptan.controller.namespace.NamespaceController;
 import dev.kaptan.controller.nodeipam.NodeIpamController;
 import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 import dev.kaptan.controller.nodelifecycle.NodeLifecycleController;
+import dev.kaptan.controller.nodettl.NodeTtlController;
 import dev.kaptan.controller.persistentvolume.DefaultStorageClassController;
 import dev.kaptan.controller.persistentvolume.PersistentVolumeController;
 import dev.kaptan.controller.podgc.PodGcController;
@@ -122,6 +123,7 @@ final class AllControllersFactory implements ControlLoopFactory {
                                             all.settings.nodeEviction(),
                                             all.heartbeats,
                                             context)),
+                    new Entry("ttl-controller", (all, context) -> new NodeTtlController(context)),
                     new Entry(
                             "taint-eviction-controller",
                             (all, context) -> new TaintEvictionController(context)),

@@ -18,14 +18,20 @@ import java.util.Map;
  * Reconciles aggregated ClusterRoles. A change to any ClusterRole enqueues every aggregated one.
  */
 public final class ClusterRoleAggregationController implements ControlLoop {
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final String NAME = "clusterrole-aggregation-controller";
+    private static final PatchContext APPLY =
+            new PatchContext.Builder()
+                    .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                    .withFieldManager(NAME)
+                    .withForce(true)
+                    .build();
 
     private final ControllerContext context;
     private final Informer<ClusterRole> roles;
     private final Controller<String> controller;
 
     public ClusterRoleAggregationController(ControllerContext shared) {
-        var context = shared.of("clusterrole-aggregation-controller");
+        var context = shared.of(NAME);
         this.context = context;
         controller = context.controllers().controller("cluster_role_aggregation", 1, this::sync);
         roles = context.informers().of(ClusterRole.class);
@@ -52,8 +58,18 @@ public final class ClusterRoleAggregationController implements ControlLoop {
         var role = roles.store().get(null, name);
         var rules = role == null ? null : AggregatedRulesCalculator.of(role, roles.store().list());
         if (role != null && rules != null) {
-            var patch = Serialization.asJson(Map.of("rules", rules));
-            context.client().resource(role).patch(MERGE, patch);
+            var patch =
+                    Serialization.asJson(
+                            Map.of(
+                                    "apiVersion",
+                                    role.getApiVersion(),
+                                    "kind",
+                                    role.getKind(),
+                                    "metadata",
+                                    Map.of("name", name, "uid", role.getMetadata().getUid()),
+                                    "rules",
+                                    rules));
+            context.client().resource(role).patch(APPLY, patch);
         }
         return ReconcileResult.done();
     }

@@ -136,7 +136,7 @@ final class AutoscalerPlanner {
             }
         }
         if (largest == null || failure != null && largest.replicas() < target.replicas()) {
-            return metricsFailed(failure, failures, metrics.size());
+            return metricsFailed(failure, failures, statuses);
         }
         setCondition(
                 ACTIVE,
@@ -171,7 +171,7 @@ final class AutoscalerPlanner {
      * all metrics failed, or if some failed and the rest would scale down.
      */
     private ScalingDecision metricsFailed(
-            ReplicaProposal.@Nullable Failed first, int failures, int metrics) {
+            ReplicaProposal.@Nullable Failed first, int failures, List<MetricStatus> statuses) {
         if (first != null) {
             setCondition(
                     ACTIVE,
@@ -183,10 +183,13 @@ final class AutoscalerPlanner {
                             "FailedComputeMetricsReplicas",
                             "invalid metrics (%d invalid out of %d), first error is: %s%s"
                                     .formatted(
-                                            failures, metrics, first.context(), first.message())));
+                                            failures,
+                                            statuses.size(),
+                                            first.context(),
+                                            first.message())));
         }
         return new ScalingDecision(
-                target.replicas(), null, conditions(), null, warnings, history, true);
+                target.replicas(), null, conditions(), statuses, warnings, history, true);
     }
 
     private ScalingDecision applyBehavior(

@@ -33,9 +33,7 @@ final class AutoscalerStatusCalculator {
         if (!decision.retry()) {
             status.withDesiredReplicas(decision.replicas());
         }
-        if (decision.metrics() != null) {
-            status.withCurrentMetrics(decision.metrics());
-        }
+        status.withCurrentMetrics(decision.metrics());
         if (decision.reason() != null) {
             status.withLastScaleTime(ApiTimestamps.seconds(now));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
@@ -16,6 +17,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.List;
@@ -158,8 +161,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             return reconcileAutoscaler(autoscaler, scale, target);
         }
         var why =
-                "pods by selector %s are controlled by multiple HPAs: %s"
-                        .formatted(target.selector(), names);
+                "pods by selector %s are controlled by multiple HPAs: [%s]"
+                        .formatted(target.selector(), String.join(" ", names));
         return reportInactive(
                 autoscaler,
                 scale,
@@ -182,6 +185,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         List.of(AutoscalerPlanner.SCALE_READ, condition),
                         context.clock().instant());
         status.setCurrentReplicas(Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0));
+        status.setCurrentMetrics(List.of());
         write(autoscaler, status);
         return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
@@ -263,11 +267,15 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             throws InterruptedException {
         if (!status.equals(autoscaler.getStatus())) {
             var meta = autoscaler.getMetadata();
+            var patch = (ObjectNode) Json.parse(client.json(Map.of("status", status)));
+            if (status.getCurrentMetrics().isEmpty()) {
+                Json.ensureObject(patch, "status").putNull("currentMetrics");
+            }
             client.update(
                     "/apis/autoscaling/v2/namespaces/%s/horizontalpodautoscalers/%s"
                             .formatted(meta.getNamespace(), meta.getName()),
                     "/status",
-                    client.json(Map.of("status", status)));
+                    patch.toString());
         }
     }
 

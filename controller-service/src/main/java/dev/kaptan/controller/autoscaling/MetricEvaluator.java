@@ -210,8 +210,12 @@ record MetricEvaluator(MetricsClient source, String namespace, ReplicaCalculator
             return new ReplicaProposal.Failed(
                     "FailedGetExternalMetric",
                     failure.text(),
-                    "failed to get %s external metric value: failed to get %s external metric: "
-                            .formatted(name, name));
+                    "failed to get %s external metric value: failed to get %s: "
+                            .formatted(
+                                    name,
+                                    metric.getTarget().getAverageValue() == null
+                                            ? "external metric " + name
+                                            : name + " external metric"));
         }
     }
 

@@ -51,10 +51,15 @@ final class RestMapper {
         return find(discoverySnapshot.resources(), version, kind);
     }
 
+    static String group(@Nullable String apiVersion) {
+        return apiVersion == null || !apiVersion.contains("/")
+                ? ""
+                : apiVersion.substring(0, apiVersion.indexOf('/'));
+    }
+
     private static @Nullable ApiResource find(
             List<ApiResource> resources, String apiVersion, String kind) {
-        int slash = apiVersion.indexOf('/');
-        var group = slash < 0 ? "" : apiVersion.substring(0, slash);
+        var group = group(apiVersion);
         return resources.stream()
                 .filter(each -> each.kind().equals(kind) && each.group().equals(group))
                 .findFirst()

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Reads metrics from the cluster's resource, custom and external metrics APIs. */
 final class RestMetricsClient implements MetricsClient {
@@ -32,6 +33,8 @@ final class RestMetricsClient implements MetricsClient {
     private static final List<String> CUSTOM =
             List.of("/apis/custom.metrics.k8s.io/v1beta2", "/apis/custom.metrics.k8s.io/v1beta1");
     private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1";
+    private static final Pattern RESOURCE_PATH =
+            Pattern.compile("/apis/([^/]+)/[^/]+/namespaces/[^/]+/([^/?]+)");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final DynamicClient client;
@@ -209,12 +212,21 @@ final class RestMetricsClient implements MetricsClient {
         } catch (KubernetesClientException | IllegalArgumentException rejected) {
             throw new MetricException(
                     "unable to fetch metrics from %s metrics API: %s"
-                            .formatted(api, FailureMessage.of(rejected)),
+                            .formatted(api, describe(rejected, path)),
                     rejected);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new MetricException("the controller is shutting down", stopping);
         }
+    }
+
+    /** Names the resource if its API is not served, as client-go does. */
+    private static String describe(RuntimeException rejected, String path) {
+        var message = FailureMessage.of(rejected);
+        var resource = RESOURCE_PATH.matcher(path);
+        return message.endsWith("could not find the requested resource") && resource.lookingAt()
+                ? "%s (get %s.%s)".formatted(message, resource.group(2), resource.group(1))
+                : message;
     }
 
     private static String segment(String name) throws MetricException {

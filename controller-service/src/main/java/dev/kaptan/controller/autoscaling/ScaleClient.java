@@ -36,7 +36,7 @@ final class ScaleClient {
         if (resource == null) {
             throw new IllegalArgumentException(
                     "no matches for kind \"%s\" in group \"%s\""
-                            .formatted(target.getKind(), target.getApiVersion()));
+                            .formatted(target.getKind(), RestMapper.group(target.getApiVersion())));
         }
         return resource.path(namespace, target.getName()) + "/scale";
     }

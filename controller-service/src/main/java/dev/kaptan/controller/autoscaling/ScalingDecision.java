@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param replicas the desired replica count
  * @param reason why the count changes; null if it does not
- * @param metrics the metrics for the status; null to keep those of the last sync
+ * @param metrics the metrics for the status
  * @param failures warning Events about metrics
  * @param retry whether the sync must be retried because no replica count could be computed
  */
@@ -19,14 +19,14 @@ record ScalingDecision(
         int replicas,
         @Nullable String reason,
         List<Condition> conditions,
-        @Nullable List<MetricStatus> metrics,
+        List<MetricStatus> metrics,
         List<WarningEvent> failures,
         ScalingHistory history,
         boolean retry) {
 
     ScalingDecision {
         conditions = List.copyOf(conditions);
-        metrics = metrics == null ? null : List.copyOf(metrics);
+        metrics = List.copyOf(metrics);
         failures = List.copyOf(failures);
     }
 

@@ -74,14 +74,10 @@ public final class CronJobController implements ControlLoop {
         if (cronJob == null) {
             return ReconcileResult.done();
         }
-        var plan = CronJobPlanner.plan(cronJob, jobsOf(cronJob), context.clock().instant());
-        for (var plannedEvent : plan.events()) {
-            if (plannedEvent.normal()) {
-                context.events().normal(cronJob, plannedEvent.reason(), plannedEvent.message());
-            } else {
-                context.events().warning(cronJob, plannedEvent.reason(), plannedEvent.message());
-            }
-        }
+        var owned = jobsOf(cronJob);
+        owned.forEach(job -> warnIfUnexpected(cronJob, job));
+        var plan = CronJobPlanner.plan(cronJob, owned, context.clock().instant());
+
         plan.delete().forEach(job -> delete(cronJob, job));
         var status = plan.status();
         if (plan.run() != null) {
@@ -91,6 +87,14 @@ public final class CronJobController implements ControlLoop {
             context.client()
                     .resource(new CronJobBuilder(cronJob).withStatus(status).build())
                     .updateStatus();
+        }
+        // After the write, which fails if the plan was made from a stale status.
+        for (var plannedEvent : plan.events()) {
+            if (plannedEvent.normal()) {
+                context.events().normal(cronJob, plannedEvent.reason(), plannedEvent.message());
+            } else {
+                context.events().warning(cronJob, plannedEvent.reason(), plannedEvent.message());
+            }
         }
         return plan.requeueAfter() == null
                 ? ReconcileResult.done()
@@ -120,6 +124,31 @@ public final class CronJobController implements ControlLoop {
             }
         }
         return known;
+    }
+
+    /** Reports a running Job that the status does not list, unless the cache is just behind. */
+    private void warnIfUnexpected(CronJob cronJob, Job job) {
+        var name = job.getMetadata().getName();
+        if (!isUnlisted(cronJob, job)) {
+            return;
+        }
+        var current = context.client().resource(cronJob).get();
+        var currentJob = read(cronJob, name);
+        if (current != null && currentJob != null && isUnlisted(current, currentJob)) {
+            context.events()
+                    .warning(
+                            cronJob,
+                            "UnexpectedJob",
+                            "Saw a job that the controller did not create or forgot: " + name);
+        }
+    }
+
+    private static boolean isUnlisted(CronJob cronJob, Job job) {
+        return ScheduledJobFactory.finishedCondition(job) == null
+                && (cronJob.getStatus() == null
+                        || cronJob.getStatus().getActive().stream()
+                                .noneMatch(
+                                        each -> job.getMetadata().getUid().equals(each.getUid())));
     }
 
     private @Nullable Job read(CronJob cronJob, String name) {

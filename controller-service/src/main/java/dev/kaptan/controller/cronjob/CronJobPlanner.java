@@ -61,9 +61,10 @@ final class CronJobPlanner {
     }
 
     private CronJobPlan plan(List<Job> jobs) {
+        delete.addAll(JobHistoryLimits.surplus(spec, jobs));
+        delete.forEach(this::removeFromActive);
         jobs.forEach(this::observe);
         removeMissingJobs(jobs);
-        delete.addAll(JobHistoryLimits.surplus(spec, jobs));
         if (OwnerReferences.isTerminating(cronJob) || Boolean.TRUE.equals(spec.getSuspend())) {
             return plan(null, null);
         }

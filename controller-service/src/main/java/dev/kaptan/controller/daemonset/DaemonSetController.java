@@ -3,7 +3,9 @@ package dev.kaptan.controller.daemonset;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.LabelSelectors;
+import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
@@ -181,8 +183,9 @@ public final class DaemonSetController implements ControlLoop {
         if (left.isZero()) {
             boolean succeeded = PodStatusQueries.phase(pod).equals("Succeeded");
             context.events()
-                    .warning(
-                            state.set(),
+                    .record(
+                            ObjectReferences.to(state.set()),
+                            succeeded ? EventType.NORMAL : EventType.WARNING,
                             succeeded ? "SucceededDaemonPod" : "FailedDaemonPod",
                             "Found %s daemon pod %s/%s on node %s, will try to %s it"
                                     .formatted(

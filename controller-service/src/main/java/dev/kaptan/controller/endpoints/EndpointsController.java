@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reconciles the Endpoints of each Service, and deletes them with the Service. */
 public final class EndpointsController implements ControlLoop {
@@ -40,6 +42,9 @@ public final class EndpointsController implements ControlLoop {
     private final TriggerTimeTracker triggerTimes = new TriggerTimeTracker();
     private final Controller<ObjectKey> controller;
 
+    /** The deleted Services whose Endpoints are yet to be deleted, even if a user wrote them. */
+    private final Set<ObjectKey> deleted = ConcurrentHashMap.newKeySet();
+
     public EndpointsController(ControllerContext shared) {
         var context = shared.of("endpoint-controller");
         this.context = context;
@@ -49,6 +54,11 @@ public final class EndpointsController implements ControlLoop {
         endpoints = context.informers().of(Endpoints.class);
         services.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
+        services.handle(
+                InformerEventHandler.onDeleted(last -> {
+                    deleted.add(ObjectKey.of(last));
+                    controller.queue().add(ObjectKey.of(last));
+                }));
         pods.handle(new ServicePodEventHandler(services.store(), controller.queue()));
         endpoints.handle(
                 InformerEventHandler.onAny(each -> controller.queue().add(ObjectKey.of(each))));
@@ -65,11 +75,12 @@ public final class EndpointsController implements ControlLoop {
     }
 
     private ReconcileResult reconcile(ObjectKey key) {
+        boolean serviceDeleted = deleted.remove(key);
         var service = services.store().get(key);
         var present = endpoints.store().get(key);
         if (service == null) {
             triggerTimes.forget(key);
-            if (present != null && isManaged(present)) {
+            if (present != null && (serviceDeleted || isManaged(present))) {
                 context.client().resource(present).delete();
             }
             return ReconcileResult.done();

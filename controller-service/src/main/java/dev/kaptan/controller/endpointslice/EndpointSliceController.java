@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Reconciles the EndpointSlices of each Service that has a selector. */
 public final class EndpointSliceController implements ControlLoop {
@@ -77,7 +78,10 @@ public final class EndpointSliceController implements ControlLoop {
         if (!slices.isCacheCurrent(key)) {
             return ReconcileResult.retry();
         }
-        var selected = selected(service);
+        var byPlacement =
+                selected(service).stream()
+                        .collect(Collectors.partitioningBy(pod -> isOnMissingNode(service, pod)));
+        var selected = Objects.requireNonNull(byPlacement.get(false));
         var existing = slices.of(key);
         var triggerTime = triggerTimes.next(service, selected);
         for (var step :
@@ -93,7 +97,32 @@ public final class EndpointSliceController implements ControlLoop {
                 execute(service, step, triggerTime);
             }
         }
-        return ReconcileResult.done();
+        var skipped = Objects.requireNonNull(byPlacement.get(true));
+        skipped.forEach(pod ->
+                reportFailure(
+                        service,
+                        "skipping Pod %s for Service %s: Node %s Not Found"
+                                .formatted(
+                                        pod.getMetadata().getName(),
+                                        key,
+                                        pod.getSpec().getNodeName())));
+        return skipped.isEmpty() ? ReconcileResult.done() : ReconcileResult.retry();
+    }
+
+    private boolean isOnMissingNode(Service service, Pod pod) {
+        var name = pod.getSpec().getNodeName();
+        return name != null
+                && node(name) == null
+                && PodEndpointConverter.isPublishable(pod)
+                && !ServiceEndpointRules.publishesNotReady(service);
+    }
+
+    private void reportFailure(Service service, String why) {
+        events.warning(
+                service,
+                "FailedToUpdateEndpointSlices",
+                "Error updating Endpoint Slices for Service %s: %s"
+                        .formatted(ObjectKey.of(service), why));
     }
 
     private void execute(Service service, EndpointSliceStep step, @Nullable Instant triggerTime) {
@@ -107,11 +136,7 @@ public final class EndpointSliceController implements ControlLoop {
                 return;
             }
             if (!DynamicClient.isConflict(rejected)) {
-                events.warning(
-                        service,
-                        "FailedToUpdateEndpointSlices",
-                        "Error updating Endpoint Slices for Service %s: %s"
-                                .formatted(ObjectKey.of(service), FailureMessage.of(rejected)));
+                reportFailure(service, FailureMessage.of(rejected));
             }
             throw rejected;
         }

@@ -71,7 +71,11 @@ public final class EphemeralVolumeController implements ControlLoop {
             var why =
                     "PVC %s was not created for pod %s (pod is not owner)"
                             .formatted(ObjectKey.of(present), ObjectKey.of(pod));
-            context.events().warning(pod, "FailedBinding", "ephemeral volume controller: " + why);
+            context.events()
+                    .warning(
+                            pod,
+                            "FailedBinding",
+                            "ephemeral volume " + volume.getName() + ": " + why);
             throw new IllegalStateException(why);
         }
     }

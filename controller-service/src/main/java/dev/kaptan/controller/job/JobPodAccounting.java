@@ -1,6 +1,7 @@
 package dev.kaptan.controller.job;
 
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
@@ -132,9 +133,17 @@ final class JobPodAccounting {
             } else {
                 succeeded.add(uid);
             }
-        } else if ((state.failed(pod) || (jobOutcome != null && !jobOutcome.success()))
-                && state.decide(pod).counts()) {
+        } else if (countsAsFailed(pod) && state.decide(pod).counts()) {
             failed.add(uid);
         }
+    }
+
+    /**
+     * The Pods that a failed Job stops count as failed; those that a successful Job stops do not.
+     */
+    private boolean countsAsFailed(Pod pod) {
+        return jobOutcome == null
+                ? state.failed(pod)
+                : !jobOutcome.success() || PodStatusQueries.phase(pod).equals("Failed");
     }
 }

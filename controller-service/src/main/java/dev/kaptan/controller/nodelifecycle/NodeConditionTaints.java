@@ -34,7 +34,7 @@ final class NodeConditionTaints {
      * Returns the Node's desired taints: those implied by its conditions, plus any that this
      * controller does not manage.
      *
-     * @param now the timeAdded of new NoExecute taints, in RFC 3339 format
+     * @param now the timeAdded of new taints, in RFC 3339 format
      * @param evicts whether to evict Pods from a Node that is not ready
      */
     static List<Taint> of(Node node, String now, boolean evicts) {
@@ -50,8 +50,7 @@ final class NodeConditionTaints {
             }
         }
         for (var taint : desired) {
-            boolean timed = NO_EXECUTE.equals(taint.getEffect());
-            result.add(timed ? new TaintBuilder(taint).withTimeAdded(now).build() : taint);
+            result.add(new TaintBuilder(taint).withTimeAdded(now).build());
         }
         return result;
     }

@@ -17,6 +17,9 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -84,7 +87,7 @@ public final class NodeLifecycleController implements ControlLoop {
         var left = Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
         var current = left.isPositive() ? node : markUnknown(node);
         var decision = evictionQueue.decide(current, nodes.store().list(), now());
-        taint(current, decision.evicts());
+        updateTaintsAndLabels(current, decision.evicts());
         readyMarker.markPodsOn(current);
         if (decision.requeueAfter().isZero()) {
             return left.isPositive() ? ReconcileResult.requeueAfter(left) : ReconcileResult.done();
@@ -109,18 +112,36 @@ public final class NodeLifecycleController implements ControlLoop {
         return ApiTimestamps.seconds(context.clock().instant());
     }
 
-    private void taint(Node node, boolean evicts) {
+    private void updateTaintsAndLabels(Node node, boolean evicts) {
         var taints = NodeConditionTaints.of(node, timestamp(), evicts);
-        if (!taints.equals(NodeConditionTaints.currentTaints(node))) {
+        var labels = outdatedBetaLabels(node);
+        if (!taints.equals(NodeConditionTaints.currentTaints(node)) || !labels.isEmpty()) {
             context.client()
                     .resource(
                             new NodeBuilder(node)
+                                    .editMetadata()
+                                    .addToLabels(labels)
+                                    .endMetadata()
                                     .editOrNewSpec()
                                     .withTaints(taints)
                                     .endSpec()
                                     .build())
                     .update();
         }
+    }
+
+    /** Returns the deprecated labels that do not have the value of their successors. */
+    private static Map<String, String> outdatedBetaLabels(Node node) {
+        Map<String, String> labels =
+                Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
+        var outdated = new HashMap<String, String>();
+        for (var label : List.of("kubernetes.io/os", "kubernetes.io/arch")) {
+            var value = labels.get(label);
+            if (value != null && !value.equals(labels.get("beta." + label))) {
+                outdated.put("beta." + label, value);
+            }
+        }
+        return outdated;
     }
 
     private final class NodeHandler implements InformerEventHandler<Node> {
@@ -143,6 +164,7 @@ public final class NodeLifecycleController implements ControlLoop {
             if (isAgentReport(before, after)) {
                 heartbeats.observeStatusUpdate(name, now());
             }
+
             controller.queue().add(name);
         }
 

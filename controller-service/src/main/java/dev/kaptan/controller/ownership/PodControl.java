@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
  * counterpart of upstream's {@code RealPodControl}.
  */
 public final class PodControl {
-    private static final int MAX_NAME_LENGTH = 253;
 
     private final KubernetesClient client;
     private final ParallelWriteExecutor writes;
@@ -54,7 +53,7 @@ public final class PodControl {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
-                .withGenerateName(namePrefix(owner.getMetadata().getName()))
+                .withGenerateName(owner.getMetadata().getName() + "-")
                 .withLabels(metadata.getLabels())
                 .withAnnotations(metadata.getAnnotations())
                 .withFinalizers(metadata.getFinalizers())
@@ -62,10 +61,6 @@ public final class PodControl {
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();
-    }
-
-    private static String namePrefix(String owner) {
-        return owner.length() < MAX_NAME_LENGTH ? owner + "-" : owner;
     }
 
     /**

@@ -86,6 +86,9 @@ final class VolumeSyncStepExecutor {
             case VolumeSyncStep.RecordEvent(var object, var warning, var reason, var message) -> {
                 if (warning) {
                     events.warning(object, reason, message);
+                } else if (reason.equals("ExternalExpanding")) {
+                    // Upstream has a controller of its own for expansion.
+                    events.withSource("volume_expand").normal(object, reason, message);
                 } else {
                     events.normal(object, reason, message);
                 }

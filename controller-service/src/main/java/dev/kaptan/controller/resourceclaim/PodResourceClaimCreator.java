@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class PodResourceClaimCreator {
 
-    private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
+    private static final PatchContext APPLY =
+            new PatchContext.Builder()
+                    .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                    .withFieldManager("ResourceClaimController")
+                    .withForce(true)
+                    .build();
 
     private final ControllerContext context;
     private final Store<ResourceClaim> claims;
@@ -172,15 +178,29 @@ final class PodResourceClaimCreator {
                         "PodResourceClaim %s: %s".formatted(entry, why));
     }
 
+    /** Applies the new entries together with the earlier ones, which would otherwise be removed. */
     private void patchPodStatus(Pod pod, List<Map<String, String>> named) {
+        var entries = new LinkedHashMap<String, Object>();
+        if (pod.getStatus() != null) {
+            pod.getStatus()
+                    .getResourceClaimStatuses()
+                    .forEach(each -> entries.put(each.getName(), each));
+        }
+        named.forEach(each -> entries.put(each.get("name"), each));
+        var metadata =
+                Map.of("name", pod.getMetadata().getName(), "uid", pod.getMetadata().getUid());
         var body =
                 Map.of(
+                        "apiVersion",
+                        "v1",
+                        "kind",
+                        "Pod",
                         "metadata",
-                        Map.of("uid", pod.getMetadata().getUid()),
+                        metadata,
                         "status",
-                        Map.of("resourceClaimStatuses", named));
+                        Map.of("resourceClaimStatuses", entries.values()));
         String patch = context.client().getKubernetesSerialization().asJson(body);
-        var reported = context.client().resource(pod).status().patch(STRATEGIC, patch);
+        var reported = context.client().resource(pod).status().patch(APPLY, patch);
     }
 
     /** Reserves allocated claims for a Pod that bypassed the scheduler. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,15 @@ final class PvcRetentionPolicy {
             references.add(OwnerReferences.controllerReference(owner));
         }
         return references;
+    }
+
+    /**
+     * Returns the owner references of a claim that is created for a Pod within the replica count.
+     */
+    static List<OwnerReference> initialReferences(StatefulSet set) {
+        return deletes(set.getSpec().getPersistentVolumeClaimRetentionPolicy(), false)
+                ? List.of(OwnerReferences.controllerReference(set))
+                : List.of();
     }
 
     private static @Nullable HasMetadata owner(StatefulSetSyncState state, Pod pod) {

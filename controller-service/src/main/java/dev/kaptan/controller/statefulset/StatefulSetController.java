@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ public final class StatefulSetController implements ControlLoop {
         var plan = withBackoff(StatefulSetPlanner.plan(state), state);
         var status = plan.status();
         status.setCollisionCount(newest.collisions());
-        var writeResult = settled ? execute(state, plan, current) : PodWriteResult.empty();
+        var writeResult = settled ? tryExecute(state, plan, current) : PodWriteResult.empty();
         if (!status.equals(before)) {
             context.client()
                     .resource(new StatefulSetBuilder(set).withStatus(status).build())
@@ -156,6 +157,17 @@ public final class StatefulSetController implements ControlLoop {
         var live = new HashSet<String>(List.of(state.current(), state.update()));
         state.pods().forEach(pod -> live.add(StatefulSetSyncState.revision(pod)));
         return live;
+    }
+
+    /** Returns a failure instead of throwing it, so that the status is written all the same. */
+    private PodWriteResult tryExecute(
+            StatefulSetSyncState state, StatefulSetPlan plan, ControllerRevision current)
+            throws InterruptedException {
+        try {
+            return execute(state, plan, current);
+        } catch (KubernetesClientException rejected) {
+            return new PodWriteResult(List.of(), rejected);
+        }
     }
 
     private PodWriteResult execute(

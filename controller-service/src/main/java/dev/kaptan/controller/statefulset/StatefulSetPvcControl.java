@@ -72,12 +72,13 @@ final class StatefulSetPvcControl {
                         .withNamespace(set.getMetadata().getNamespace())
                         .withName(name)
                         .withLabels(labels)
+                        .withOwnerReferences(PvcRetentionPolicy.initialReferences(set))
                         .withAnnotations(template.getMetadata().getAnnotations())
                         .endMetadata()
                         .withSpec(template.getSpec())
                         .build();
-        var what = "create Claim " + name + " Pod " + pod + " in StatefulSet ";
-        var owner = set.getMetadata().getName();
+        var what = "create Claim " + name;
+        var where = " Pod " + pod + " in StatefulSet " + set.getMetadata().getName();
         try {
             context.client().resource(claim).create();
         } catch (KubernetesClientException rejected) {
@@ -88,10 +89,26 @@ final class StatefulSetPvcControl {
                     .warning(
                             set,
                             "FailedCreate",
-                            what + owner + " failed error: " + FailureMessage.of(rejected));
+                            what
+                                    + " for"
+                                    + where
+                                    + " failed error: "
+                                    + FailureMessage.of(rejected));
+            context.events()
+                    .warning(
+                            set,
+                            "FailedCreate",
+                            new StatefulSetEventMessages()
+                                    .createFailed(
+                                            set,
+                                            pod,
+                                            "failed to create PVC "
+                                                    + name
+                                                    + ": "
+                                                    + FailureMessage.of(rejected)));
             throw rejected;
         }
-        context.events().normal(set, "SuccessfulCreate", what + owner + " success");
+        context.events().normal(set, "SuccessfulCreate", what + where + " success");
     }
 
     /**

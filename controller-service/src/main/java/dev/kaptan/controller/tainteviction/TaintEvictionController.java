@@ -4,7 +4,9 @@ import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
@@ -13,6 +15,7 @@ import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
 
@@ -35,7 +38,7 @@ public final class TaintEvictionController implements ControlLoop {
     /** The Pods that tolerate their Node's taints for a limited time. */
     private final Map<ObjectKey, FirstSeen> tolerating = new ConcurrentHashMap<>();
 
-    private record FirstSeen(String uid, Instant since) {}
+    private record FirstSeen(ObjectReference pod, Instant since) {}
 
     public TaintEvictionController(ControllerContext shared) {
         var context = shared.of("node-controller", "taint-eviction-controller");
@@ -60,34 +63,45 @@ public final class TaintEvictionController implements ControlLoop {
     private ReconcileResult reconcile(ObjectKey key) {
         var pod = pods.store().get(key);
         var node = pod == null ? null : nodes.store().get(null, nodeName(pod));
-        if (pod == null
-                || node == null
-                || OwnerReferences.isTerminating(pod)
-                || noExecute(node).isEmpty()) {
-            tolerating.remove(key);
+        if (pod == null || node == null || noExecute(node).isEmpty()) {
+            cancel(key);
+            return ReconcileResult.done();
+        }
+        if (OwnerReferences.isTerminating(pod)) {
             return ReconcileResult.done();
         }
         var now = context.controllers().monotonicClock().instant();
-        var uid = pod.getMetadata().getUid();
+        var known = tolerating.get(key);
         var since =
-                tolerating
-                        .compute(
-                                key,
-                                (same, known) ->
-                                        known != null && known.uid().equals(uid)
-                                                ? known
-                                                : new FirstSeen(uid, now))
-                        .since();
+                known != null && known.pod().getUid().equals(pod.getMetadata().getUid())
+                        ? known.since()
+                        : now;
         var due = TaintEvictionDeadline.dueAt(pod, noExecute(node), since);
-        if (due == null) {
-            tolerating.remove(key);
-            return ReconcileResult.done();
-        }
-        if (due.isAfter(now)) {
+        if (due != null && due.isAfter(now)) {
+            tolerating.put(key, new FirstSeen(ObjectReferences.to(pod), since));
             return ReconcileResult.requeueAfter(Duration.between(now, due));
         }
-        evict(pod);
+        if (due == null || !due.isAfter(since)) {
+            cancel(key);
+        }
+        if (due != null) {
+            evict(pod);
+            tolerating.remove(key);
+        }
         return ReconcileResult.done();
+    }
+
+    /** Reports that a Pod will not be evicted at the end of its toleration, if it was to be. */
+    private void cancel(ObjectKey key) {
+        var waiting = tolerating.remove(key);
+        if (waiting != null) {
+            context.events()
+                    .record(
+                            waiting.pod(),
+                            EventType.NORMAL,
+                            "TaintManagerEviction",
+                            "Cancelling deletion of Pod " + key);
+        }
     }
 
     private void evict(Pod pod) {
@@ -162,7 +176,11 @@ public final class TaintEvictionController implements ControlLoop {
         }
 
         @Override
-        public void deleted(Pod last) {}
+        public void deleted(Pod last) {
+            if (tolerating.containsKey(ObjectKey.of(last))) {
+                controller.queue().add(ObjectKey.of(last));
+            }
+        }
 
         private void enqueue(Pod pod) {
             var node = nodes.store().get(null, nodeName(pod));

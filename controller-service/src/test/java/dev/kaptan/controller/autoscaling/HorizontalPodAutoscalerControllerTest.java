@@ -120,7 +120,7 @@ class HorizontalPodAutoscalerControllerTest {
         awaitCondition(
                 "web",
                 "AmbiguousSelector: pods by selector app=web are controlled by multiple HPAs:"
-                        + " [default/canary, default/web]");
+                        + " [default/canary default/web]");
         awaitCondition("canary", "AmbiguousSelector");
         assertThat(replicas("canary")).isBetween(2, 10);
         awaitCondition("other", "ValidMetricFound");

@@ -48,7 +48,7 @@ class NodeConditionTaintsTest {
     void anUnknownNodeIsTaintedUnreachableWithNoExecute() {
         assertThat(NodeConditionTaints.of(node("Unknown"), NOW, true))
                 .containsExactly(
-                        taint("node.kubernetes.io/unreachable", "NoSchedule", null),
+                        taint("node.kubernetes.io/unreachable", "NoSchedule", NOW),
                         taint("node.kubernetes.io/unreachable", "NoExecute", NOW));
     }
 

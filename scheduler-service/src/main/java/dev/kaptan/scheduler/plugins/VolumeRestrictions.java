@@ -18,8 +18,8 @@ public final class VolumeRestrictions implements FilterPlugin {
 
     private static final FilterResult TAKEN =
             FilterResult.rejected(
-                    "node has pod using PersistentVolumeClaim with the same name and"
-                            + " ReadWriteOncePod access mode");
+                    "node(s) unavailable due to PersistentVolumeClaim with"
+                            + " ReadWriteOncePod access mode already in-use by another pod");
 
     private final VolumeLookup volumes;
 

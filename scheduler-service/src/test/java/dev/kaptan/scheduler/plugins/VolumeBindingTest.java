@@ -200,8 +200,9 @@ class VolumeBindingTest {
         cluster.assume(using("first"), "a");
         assertThat(why(decide(exclusive)))
                 .isEqualTo(
-                        "0/2 nodes are available: 2 node has pod using PersistentVolumeClaim with"
-                                + " the same name and ReadWriteOncePod access mode.");
+                        "0/2 nodes are available: 2 node(s) unavailable due to"
+                                + " PersistentVolumeClaim with ReadWriteOncePod access mode already"
+                                + " in-use by another pod.");
     }
 
     @Test
