@@ -12,6 +12,7 @@ import dev.kaptan.controller.ControllerManager;
 import dev.kaptan.controller.ControllerSettings;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.testcluster.gateway.Caller;
@@ -110,7 +111,7 @@ final class ClusterComponents implements AutoCloseable {
                 disabled.contains(SCHEDULER)
                         ? null
                         : new SchedulerProcess(
-                                SchedulerSettings.STANDARD,
+                                schedulerSettings(),
                                 null,
                                 clients.apply("kube-scheduler"),
                                 informers,
@@ -122,6 +123,18 @@ final class ClusterComponents implements AutoCloseable {
         if (scheduler != null) {
             scheduler.start();
         }
+    }
+
+    /** Shortens the scheduler's backoff, which a test would have to sit out in real time. */
+    private static SchedulerSettings schedulerSettings() {
+        var standard = SchedulerSettings.STANDARD;
+        return new SchedulerSettings(
+                new SchedulerConfig(
+                        Duration.ofMillis(10),
+                        Duration.ofMillis(100),
+                        standard.config().profiles(),
+                        List.of()),
+                standard.parallelBindings());
     }
 
     private static ControllerSettings settings(Set<String> disabled) {
