@@ -32,6 +32,7 @@ final class BindingCycle {
     private final SchedulerMetrics metrics;
     private final Executor executor;
     private final Semaphore permits;
+    private final int maxConcurrency;
 
     BindingCycle(
             SchedulerCache cluster,
@@ -44,7 +45,13 @@ final class BindingCycle {
         this.ports = ports;
         this.metrics = metrics;
         this.executor = apiExecutor.executor();
-        this.permits = new Semaphore(apiExecutor.maxConcurrency());
+        this.maxConcurrency = apiExecutor.maxConcurrency();
+        this.permits = new Semaphore(maxConcurrency);
+    }
+
+    /** Returns whether no work is running. A bound Pod leaves the queue before it is reported. */
+    boolean isIdle() {
+        return permits.availablePermits() == maxConcurrency;
     }
 
     /** Reserves devices for a Pod. Returns null if they were taken in the meantime. */

@@ -84,7 +84,7 @@ public final class Scheduler {
 
     /** Returns whether every Pod is bound, unschedulable or gated. */
     public boolean isIdle() {
-        return schedulingQueue.isIdle();
+        return schedulingQueue.isIdle() && bindingCycle.isIdle();
     }
 
     public SchedulerEventHandlers eventHandlers() {
