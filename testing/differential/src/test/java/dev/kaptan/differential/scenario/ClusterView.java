@@ -22,7 +22,7 @@ final class ClusterView {
     private static final Pattern LOST_RACE =
             Pattern.compile(
                     "the object has been modified|already exists|cache is out of"
-                            + " date|CIDRAssignmentFailed");
+                            + " date|CIDRAssignmentFailed|; repairing");
 
     private static final Pattern NODE_COUNTS =
             Pattern.compile("0/\\d+ nodes are available:(\\\\.|[^\"])*");
@@ -122,7 +122,16 @@ final class ClusterView {
         events.removeIf(event -> LOST_RACE.matcher(Json.text(event, "message")).find());
         // Upstream reports this only if a periodic sync falls between creation and scheduling.
         events.removeIf(event -> Json.text(event, "reason").equals("WaitForPodScheduled"));
+        var messages = events.stream().map(event -> Json.text(event, "message")).toList();
+        events.removeIf(event -> missesOwnDeletion(Json.text(event, "message"), messages));
         return events;
+    }
+
+    /** With a stale cache, upstream's CronJob controller misses a Job that it has just deleted. */
+    private static boolean missesOwnDeletion(String message, List<String> all) {
+        var prefix = "Active job went missing: ";
+        return message.startsWith(prefix)
+                && all.contains("Deleted job " + message.substring(prefix.length()));
     }
 
     /** Leaves out counts and times: how often a controller syncs is not part of its behavior. */
