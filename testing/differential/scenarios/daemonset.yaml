@@ -27,7 +27,8 @@ scenarios:
   - patch daemonset agent: *v2
   surges:
   - create daemonset agent: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 2}}}}
-  - ready pod *
+  # The status counts the oldest Pod of a Node, and creation times are in seconds.
+  - ready pod * wait=2s
   - patch daemonset agent: *v2
   - ready pod * phase=Pending
   - reap pod *
