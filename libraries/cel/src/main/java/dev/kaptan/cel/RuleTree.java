@@ -45,7 +45,13 @@ final class RuleTree {
      *     {@code allOf}
      */
     private static @Nullable RuleTree read(ObjectNode rules, ObjectNode schema, SchemaType type) {
-        var tree = new RuleTree(schema, type, ValidationRule.of(rules));
+        var tree =
+                new RuleTree(
+                        schema,
+                        type,
+                        ValidationRule.of(rules).stream()
+                                .filter(rule -> !rule.rule().isBlank())
+                                .toList());
         for (var property : rules.path("properties").properties()) {
             String name = property.getKey();
             RuleTree branch =

@@ -15,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Validates the OpenAPI schemas of a CRD. */
 final class CrdSchemaValidator {
@@ -120,23 +119,15 @@ final class CrdSchemaValidator {
                     "only \"object\" is allowed as the type at the root of the schema if the status"
                             + " subresource is enabled");
         }
-        var fields = new TreeMap<String, JsonNode>();
-        schema.properties().forEach(each -> fields.put(each.getKey(), each.getValue()));
-        fields.values().removeIf(CrdSchemaValidator::isZero);
-        if (!fields.keySet().stream().allMatch(CrdSchemaValidator::allowedAtRoot)) {
+        if (schema.propertyNames().stream()
+                .anyMatch(name ->
+                        !allowedAtRoot(name) && UnsupportedSchemaKeywords.isUsed(schema, name))) {
             fieldErrors.invalidValue(
                     path,
                     ErrorValueFormatter.json(schema),
                     "only [%s] fields are allowed at the root of the schema if the status subresource is enabled"
                             .formatted(String.join(" ", ALLOWED_AT_ROOT)));
         }
-    }
-
-    private static boolean isZero(JsonNode value) {
-        return value.isNull()
-                || value.isBoolean() && !value.booleanValue()
-                || value.isString() && value.asString().isEmpty()
-                || value.isContainer() && value.isEmpty();
     }
 
     private static boolean allowedAtRoot(String name) {

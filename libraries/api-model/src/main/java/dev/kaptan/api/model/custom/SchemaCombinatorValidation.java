@@ -83,10 +83,7 @@ final class SchemaCombinatorValidation {
             }
         }
         STRUCTURAL_KEYWORDS.forEach((keyword, reason) -> {
-            JsonNode value = schema.path(keyword);
-            boolean off = value.isBoolean() && !value.booleanValue();
-            boolean always = keyword.equals("additionalProperties") && !value.isMissingNode();
-            if (always || !off && UnsupportedSchemaKeywords.isPresent(value)) {
+            if (isSet(schema, keyword)) {
                 fieldErrors.forbidden(path + "." + keyword, reason);
             }
         });
@@ -98,6 +95,12 @@ final class SchemaCombinatorValidation {
      */
     static void requireDeclared(JsonNode schema, String path, FieldErrors fieldErrors) {
         requireDeclared(schema, schema, path, path, fieldErrors);
+    }
+
+    private static boolean isSet(JsonNode schema, String keyword) {
+        JsonNode value = schema.path(keyword);
+        boolean off = value.isBoolean() && !value.booleanValue() && !keyword.equals("default");
+        return !off && UnsupportedSchemaKeywords.isUsed(schema, keyword);
     }
 
     private static void requireDeclared(

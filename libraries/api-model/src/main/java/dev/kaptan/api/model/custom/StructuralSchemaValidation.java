@@ -23,6 +23,9 @@ final class StructuralSchemaValidation {
     private static final JsonNode INT_OR_STRING =
             Json.parse("[{\"type\": \"integer\"}, {\"type\": \"string\"}]");
 
+    private static final List<String> ALLOWED_IN_METADATA =
+            List.of("type", "properties", "default", "example", "externalDocs");
+
     private enum SchemaLevel {
         ROOT("must not be empty at the root"),
         ITEM("must not be empty for specified array items"),
@@ -188,10 +191,11 @@ final class StructuralSchemaValidation {
     private static boolean restrictsOnlyNames(JsonNode metadata) {
         List<String> names = List.of("name", "generateName");
         return metadata.path("properties").propertyNames().stream().allMatch(names::contains)
-                && !metadata.has("additionalProperties")
-                && !metadata.has("description")
-                && !metadata.has("title")
-                && !flag(metadata, "nullable")
-                && metadata.propertyNames().stream().noneMatch(each -> each.startsWith("x-"));
+                && metadata.propertyNames().stream()
+                        .allMatch(keyword ->
+                                ALLOWED_IN_METADATA.contains(keyword)
+                                        || UnsupportedSchemaKeywords.isEmptyReference(
+                                                metadata, keyword)
+                                        || !UnsupportedSchemaKeywords.isUsed(metadata, keyword));
     }
 }

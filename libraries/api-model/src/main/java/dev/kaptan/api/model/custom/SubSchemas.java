@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the direct subschemas of a schema. */
-final class SubSchemas {
+public final class SubSchemas {
 
     private SubSchemas() {}
 
-    static List<JsonNode> of(JsonNode schema) {
+    public static List<JsonNode> of(JsonNode schema) {
         var found = new ArrayList<JsonNode>();
         for (String name : List.of("items", "additionalProperties", "not")) {
             if (schema.path(name).isObject()) {

@@ -19,16 +19,36 @@ final class UnsupportedSchemaKeywords {
                     "additionalItems",
                     "definitions");
 
+    private static final List<String> POINTERS =
+            List.of(
+                    "$ref",
+                    "additionalItems",
+                    "additionalProperties",
+                    "default",
+                    "items",
+                    "not",
+                    "x-kubernetes-list-type",
+                    "x-kubernetes-map-type");
+
     private UnsupportedSchemaKeywords() {}
+
+    /** An empty {@code $ref} is forbidden, but does not keep a schema from being structural. */
+    static boolean isEmptyReference(JsonNode schema, String keyword) {
+        return keyword.equals("$ref") && schema.path(keyword).asString("").isEmpty();
+    }
 
     /** Returns the error for the first unsupported keyword, or null if there is none. */
     static @Nullable String findError(JsonNode schema) {
         for (String keyword : KEYWORDS) {
-            if (isUsed(schema, keyword)) {
+            if (isUsed(schema, keyword) && !isEmptyReference(schema, keyword)) {
                 return "OpenAPIV3Schema '"
                         + keyword.replace("$schema", "schema")
                         + "' is not supported";
             }
+        }
+        if (!schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(true)) {
+            return "OpenAPIV3Schema 'x-kubernetes-preserve-unknown-fields' must be true or"
+                    + " undefined";
         }
         if (schema.hasNonNull("items") && !schema.get("items").isObject()) {
             return "OpenAPIV3Schema 'items' must be a schema, but is an array";
@@ -42,14 +62,17 @@ final class UnsupportedSchemaKeywords {
         return null;
     }
 
-    /** Upstream tells an empty value from an absent one only for some keywords. */
+    /**
+     * Returns whether a keyword is present. An empty value counts only where upstream has a
+     * pointer.
+     */
     static boolean isUsed(JsonNode schema, String keyword) {
-        return List.of("$ref", "dependencies", "additionalItems").contains(keyword)
-                ? schema.hasNonNull(keyword)
-                : isPresent(schema.path(keyword));
-    }
-
-    static boolean isPresent(JsonNode value) {
-        return value.isContainer() ? !value.isEmpty() : !value.asString("").isEmpty();
+        JsonNode value = schema.path(keyword);
+        if (POINTERS.contains(keyword)) {
+            return schema.hasNonNull(keyword);
+        }
+        return value.isContainer()
+                ? !value.isEmpty()
+                : value.isBoolean() ? value.booleanValue() : !value.asString("").isEmpty();
     }
 }

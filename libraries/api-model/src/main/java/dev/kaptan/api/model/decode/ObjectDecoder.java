@@ -217,6 +217,9 @@ public final class ObjectDecoder {
         FieldTypeChecker.check(tree, kind.schema());
         List<String> unknown = UnknownFieldPruner.removeFrom(tree, kind.schema());
         FieldValueCanonicalizer.apply(tree, kind.schema());
+        if (kind.kind().equals("CustomResourceDefinition")) {
+            NestedSchemaDecoder.decode(tree, kind.schema());
+        }
         return unknown;
     }
 
