@@ -25,3 +25,38 @@
   reason: Version skew. The controllers are those of the newest release, and write the field (KEP-3973, on by default since 1.35).
   cases: ^scenario
   values: 'f:status\.f:terminatingReplicas: upstream <absent>'
+- area: Custom resources
+  difference: Numbers must fit the formats `int32` and `float`, and the bounds of an integer must be integers. A CRD gets a warning for an unknown format of a number.
+  reason: Version skew. The libraries of Kubernetes 1.36 do this, and 1.34 ignores the formats of numbers.
+  cases: ^crd (value \w+|ratcheting) (int32|float|fractionalBounds) |^crd definition integer format
+  values: .
+- area: Custom resources
+  difference: The message for a violated CEL rule shows the value instead of its type.
+  reason: Version skew. Kubernetes 1.36 shows the value.
+  cases: ^crd ratcheting
+  values: '^warnings.*(failed rule|Duplicate value)'
+- area: Custom resources
+  difference: A CRD is rejected if `items` is an empty list or not a schema, or if the default of an int-or-string field has another type.
+  reason: Upstream is worse. It silently drops such `items`, and accepts a default that no object can have.
+  cases: ^crd definition (\w+ items (\[\]|true)$|intOrString default)
+  values: .
+- area: Custom resources
+  difference: An empty list or map in a CRD's schema is ignored even if its keyword is not allowed there.
+  reason: Upstream is worse. It rejects such a value in a few places, although it never stores one.
+  cases: '^crd definition (\w+ dependencies \{\}|(rootWithStatus|metadata) (enum|required|allOf|definitions|patternProperties|x-kubernetes-list-map-keys|x-kubernetes-validations) (\[\]|\{\}))$'
+  values: .
+- area: Custom resources
+  difference: Server-side apply accepts a list of type `set` whose items are atomic objects.
+  reason: Upstream is worse. It accepts the CRD and then returns 500.
+  cases: ^crd value apply setOfObjects
+  values: .
+- area: API requests
+  difference: The 422 for a JSON Patch that cannot be applied has a cause that names the failed operation.
+  reason: Upstream is worse. It gives no reason.
+  cases: ^crd patch json
+  values: '^causes\.: '
+- area: API requests
+  difference: A YAML body cannot have tabs between its tokens, unless it is JSON. kubectl sends JSON.
+  reason: The YAML library does not allow them.
+  cases: '^crd patch apply configmap\S* apiVersion: v1'
+  values: .

@@ -1,0 +1,82 @@
+package dev.kaptan.differential.crd;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.differential.AcceptedDifferences;
+import dev.kaptan.differential.KaptanControlPlane;
+import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.UpstreamControlPlane;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Runs all cases on both servers. */
+@Tag("integration")
+class LiveCrdTest {
+
+    @TempDir static Path directory;
+    private static UpstreamControlPlane upstream;
+    private static KaptanControlPlane kaptan;
+
+    @BeforeAll
+    static void start() throws IOException, GeneralSecurityException {
+        upstream = UpstreamControlPlane.start(directory);
+        kaptan = new KaptanControlPlane();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (kaptan != null) {
+            kaptan.close();
+        }
+        if (upstream != null) {
+            upstream.close();
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> kaptanBehavesAsUpstream() {
+        var own =
+                CrdSuite.all().stream()
+                        .map(suite -> DynamicTest.dynamicTest(suite.name(), () -> compare(suite)));
+        if (!Files.exists(RealCrds.FILE)) {
+            LoggerFactory.getLogger(LiveCrdTest.class)
+                    .warn("Real CRDs are not compared, because {} does not exist", RealCrds.FILE);
+            return own;
+        }
+        return Stream.concat(
+                own, Stream.of(DynamicTest.dynamicTest("crd real", () -> compare(new RealCrds()))));
+    }
+
+    private static void compare(CrdSuite suite) throws InterruptedException, ExecutionException {
+        List<CrdCase> cases = suite.cases();
+        var actual = new FutureTask<>(() -> suite.run(kaptan.client(), cases));
+        Thread.ofPlatform().start(actual);
+        List<JsonNode> expected = suite.run(upstream.client(), cases);
+        var recording =
+                IntStream.range(0, cases.size())
+                        .filter(i -> cases.get(i).recorded())
+                        .mapToObj(i -> Json.array().add(cases.get(i).name()).add(expected.get(i)))
+                        .toList();
+        if (!recording.isEmpty()) {
+            Recordings.offer(suite.name().replace(' ', '/'), recording);
+        }
+        AcceptedDifferences.requireExplained(suite.compare(cases, expected, actual.get()));
+    }
+}
