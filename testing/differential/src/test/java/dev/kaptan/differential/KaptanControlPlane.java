@@ -1,7 +1,7 @@
 package dev.kaptan.differential;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.http.HttpListener;
@@ -13,7 +13,9 @@ import dev.kaptan.testcluster.http.HttpListener;
 public final class KaptanControlPlane implements AutoCloseable {
     private final HttpListener listener = HttpListener.onLoopback();
     private final TestCluster cluster =
-            new TestCluster(clock -> InMemoryServerSettings.of(clock, listener.port(), true).with(KubernetesRelease.V1_34));
+            new TestCluster(clock ->
+                    InMemoryServerSettings.of(clock, listener.port(), true)
+                            .with(KubernetesRelease.V1_34));
     private final ApiClient client = new ApiClient("http://127.0.0.1:" + listener.port(), "");
 
     /** Starts the API server without controllers. */

@@ -38,8 +38,7 @@ public record Response(int code, List<String> warnings, JsonNode body) {
         }
         outcome.put("reason", Json.text(body, "reason"));
         for (var cause : Json.objectsAt(body, "details", "causes")) {
-            Json.ensureObject(outcome, "causes")
-                    .put(Json.text(cause, "field"), true);
+            Json.ensureObject(outcome, "causes").put(Json.text(cause, "field"), true);
         }
         return outcome;
     }

@@ -1,10 +1,12 @@
 package dev.kaptan.differential.generated;
 
-import java.util.stream.Collectors;
 import dev.kaptan.api.model.json.Json;
+
 import tools.jackson.databind.JsonNode;
-import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A write of an edited example.
@@ -20,7 +22,9 @@ record Case(String operation, List<Edit> edits) {
     static final String TABLE = "table";
 
     static Case of(JsonNode json) {
-        return new Case(json.get("operation").asString(), json.get("edits").valueStream().map(Edit::of).toList());
+        return new Case(
+                json.get("operation").asString(),
+                json.get("edits").valueStream().map(Edit::of).toList());
     }
 
     ObjectNode toJson() {
@@ -30,7 +34,9 @@ record Case(String operation, List<Edit> edits) {
     }
 
     /** Returns the same operation on the example as it is. */
-    Case unedited() { return new Case(operation, List.of()); }
+    Case unedited() {
+        return new Case(operation, List.of());
+    }
 
     ObjectNode applyTo(ObjectNode object) {
         var edited = object.deepCopy();
@@ -39,5 +45,7 @@ record Case(String operation, List<Edit> edits) {
     }
 
     @Override
-    public String toString() { return operation + edits.stream().map(edit -> " " + edit).collect(Collectors.joining()); }
+    public String toString() {
+        return operation + edits.stream().map(edit -> " " + edit).collect(Collectors.joining());
+    }
 }

@@ -1,20 +1,25 @@
 package dev.kaptan.differential.generated;
 
-import java.util.Collections;
 import dev.kaptan.differential.ApiClient;
+import dev.kaptan.differential.Difference;
+import dev.kaptan.differential.Observation;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.ArrayList;
 import java.util.Collection;
-import dev.kaptan.differential.Difference;
-import tools.jackson.databind.JsonNode;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
-import dev.kaptan.differential.Observation;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Upstream's results for the cases of one example. An edited case is stored as the changes to the result of its unedited one. */
+/**
+ * Upstream's results for the cases of one example. An edited case is stored as the changes to the
+ * result of its unedited one.
+ */
 record CaseRecording(Example example, Map<Case, Observation> results) {
     /** Runs the cases on a server. */
     static CaseRecording run(ApiClient server, Example example, Collection<Case> cases) {
@@ -30,7 +35,11 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
             var recorded = Case.of(line);
             var changes = new TreeMap<String, String>();
             line.get("result").forEachEntry((path, value) -> changes.put(path, value.asString()));
-            results.put(recorded, changes.containsKey("reason") ? new Observation(changes) : base(results, recorded).with(changes));
+            results.put(
+                    recorded,
+                    changes.containsKey("reason")
+                            ? new Observation(changes)
+                            : base(results, recorded).with(changes));
         }
         return new CaseRecording(example, results);
     }
@@ -44,25 +53,40 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
         var lines = new ArrayList<ObjectNode>();
         results.forEach((recorded, result) -> {
             var line = recorded.toJson();
-            var leaves = result.leaves().containsKey("reason") ? result.leaves() : result.changesFrom(base(results, recorded));
+            var leaves =
+                    result.leaves().containsKey("reason")
+                            ? result.leaves()
+                            : result.changesFrom(base(results, recorded));
             leaves.forEach(line.putObject("result")::put);
             lines.add(line);
         });
         return lines;
     }
 
-    /** Runs the same cases on Kaptan. Two refusals are equal if they have the same code and a field in common, because one error often causes more. */
+    /**
+     * Runs the same cases on Kaptan. Two refusals are equal if they have the same code and a field
+     * in common, because one error often causes more.
+     */
     List<Difference> compareWith(ApiClient kaptan) {
         var theirs = run(kaptan, example, results.keySet()).results();
         var differences = new ArrayList<Difference>();
-        results.forEach((each, upstream) -> differences.addAll(compare(upstream, theirs.get(each), "generated " + example.name() + " " + each)));
+        results.forEach((each, upstream) ->
+                differences.addAll(
+                        compare(
+                                upstream,
+                                theirs.get(each),
+                                "generated " + example.name() + " " + each)));
         return differences;
     }
 
     private static List<Difference> compare(Observation upstream, Observation kaptan, String name) {
         boolean isSameCode = upstream.leaves().get("code").equals(kaptan.leaves().get("code"));
-        if (isSameCode && !Collections.disjoint(causes(upstream), causes(kaptan))) { return List.of(); }
-        if (isSameCode && causes(upstream).equals(causes(kaptan))) { return upstream.compareWith(kaptan, name); }
+        if (isSameCode && !Collections.disjoint(causes(upstream), causes(kaptan))) {
+            return List.of();
+        }
+        if (isSameCode && causes(upstream).equals(causes(kaptan))) {
+            return upstream.compareWith(kaptan, name);
+        }
         return List.of(new Difference(name, "code", verdict(upstream), verdict(kaptan)));
     }
 
@@ -70,19 +94,30 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
         return result.leaves().get("code") + (causes(result).isEmpty() ? "" : " " + causes(result));
     }
 
-    private static Set<String> causes(Observation result) { return result.leaves().subMap("causes.", "causes/").keySet(); }
+    private static Set<String> causes(Observation result) {
+        return result.leaves().subMap("causes.", "causes/").keySet();
+    }
 
     /**
-     * Returns the unedited cases, and the first case of each result that is new to {@code seen}: of each cause and each warning.
+     * Returns the unedited cases, and the first case of each result that is new to {@code seen}: of
+     * each cause and each warning.
      */
     CaseRecording select(Set<Object> seen) {
         var selected = new LinkedHashMap<Case, Observation>();
         results.forEach((each, result) -> {
-            boolean isNew = result.leaves().keySet().stream()
-                    .filter(path -> path.startsWith("causes.") || path.startsWith("warnings."))
-                    .map(path -> seen.add(path.replaceAll("\\[[^]]*]|\\\\\".*?\\\\\"|spec\\.(jobTemplate\\.spec\\.)?template\\.", "")))
-                    .reduce(false, Boolean::logicalOr);
-            if (isNew || each.edits().isEmpty()) { selected.put(each, result); }
+            boolean isNew =
+                    result.leaves().keySet().stream()
+                            .filter(path ->
+                                    path.startsWith("causes.") || path.startsWith("warnings."))
+                            .map(path ->
+                                    seen.add(
+                                            path.replaceAll(
+                                                    "\\[[^]]*]|\\\\\".*?\\\\\"|spec\\.(jobTemplate\\.spec\\.)?template\\.",
+                                                    "")))
+                            .reduce(false, Boolean::logicalOr);
+            if (isNew || each.edits().isEmpty()) {
+                selected.put(each, result);
+            }
         });
         return new CaseRecording(example, selected);
     }

@@ -1,9 +1,10 @@
 package dev.kaptan.differential.generated;
 
-import tools.jackson.databind.node.ArrayNode;
 import dev.kaptan.api.model.json.Json;
-import tools.jackson.databind.JsonNode;
+
 import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -15,7 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 record Edit(String pointer, JsonNode value) {
     private static final int MAX_SHOWN = 70;
 
-    static Edit of(JsonNode json) { return new Edit(json.get(0).asString(), json.path(1)); }
+    static Edit of(JsonNode json) {
+        return new Edit(json.get(0).asString(), json.path(1));
+    }
 
     ArrayNode toJson() {
         var json = Json.array().add(pointer);
@@ -35,7 +38,19 @@ record Edit(String pointer, JsonNode value) {
 
     @Override
     public String toString() {
-        var text = value.isMissingNode() ? "absent" : value.toString().replaceAll("a{300}a*", "<5000 a>").replaceAll("a{254}", "<254 a>").replaceAll("a{64}", "<64 a>");
-        return pointer + "=" + (text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "...#" + Integer.toHexString(text.hashCode()) : text);
+        var text =
+                value.isMissingNode()
+                        ? "absent"
+                        : value.toString()
+                                .replaceAll("a{300}a*", "<5000 a>")
+                                .replaceAll("a{254}", "<254 a>")
+                                .replaceAll("a{64}", "<64 a>");
+        return pointer
+                + "="
+                + (text.length() > MAX_SHOWN
+                        ? text.substring(0, MAX_SHOWN)
+                                + "...#"
+                                + Integer.toHexString(text.hashCode())
+                        : text);
     }
 }

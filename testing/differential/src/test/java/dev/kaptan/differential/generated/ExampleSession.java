@@ -1,16 +1,20 @@
 package dev.kaptan.differential.generated;
 
-import dev.kaptan.differential.ApiClient;
-import java.util.HashMap;
 import dev.kaptan.api.model.json.Json;
-import tools.jackson.databind.JsonNode;
-import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
+import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Observation;
 import dev.kaptan.differential.Request;
 import dev.kaptan.differential.Response;
 
-/** Runs the cases of one example on one server. Every case is a dry run, so none affects another. */
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Runs the cases of one example on one server. Every case is a dry run, so none affects another.
+ */
 final class ExampleSession {
     private static final String DRY_RUN = "?dryRun=All";
 
@@ -21,7 +25,10 @@ final class ExampleSession {
     private final String objectPath;
     private final Map<String, ObjectNode> stored = new HashMap<>();
 
-    /** Creates the example's namespace, with a ServiceAccount and the objects that the example needs. */
+    /**
+     * Creates the example's namespace, with a ServiceAccount and the objects that the example
+     * needs.
+     */
     ExampleSession(ApiClient server, Example example) {
         this.server = server;
         this.example = example;
@@ -33,27 +40,42 @@ final class ExampleSession {
             create("/api/v1/namespaces", named(example.id()));
             create(namespace + "/serviceaccounts", named("default"));
         }
-        example.declaration().path("needs").forEachEntry((path, needed) -> create(path.replace("NAMESPACE", example.id()), needed));
+        example.declaration()
+                .path("needs")
+                .forEachEntry(
+                        (path, needed) -> create(path.replace("NAMESPACE", example.id()), needed));
     }
 
-    private static ObjectNode named(String name) { return Json.object().set("metadata", Json.object().put("name", name)); }
+    private static ObjectNode named(String name) {
+        return Json.object().set("metadata", Json.object().put("name", name));
+    }
 
-    private ObjectNode create(String path, JsonNode body) { return server.send(Request.post(path, body)).orThrow(); }
+    private ObjectNode create(String path, JsonNode body) {
+        return server.send(Request.post(path, body)).orThrow();
+    }
 
     /** Runs a case. All creates must come first, because the other operations store the example. */
     Response run(Case write) {
-        return server.send(switch (write.operation()) {
-            case Case.CREATE -> Request.post(collectionPath + DRY_RUN, write.applyTo(object));
-            case Case.UPDATE -> update(write, "");
-            case Case.TABLE -> update(write, example.status().isMissingNode() ? "" : "/status").asTable();
-            default -> update(write, "/" + write.operation());
-        });
+        return server.send(
+                switch (write.operation()) {
+                    case Case.CREATE ->
+                            Request.post(collectionPath + DRY_RUN, write.applyTo(object));
+                    case Case.UPDATE -> update(write, "");
+                    case Case.TABLE ->
+                            update(write, example.status().isMissingNode() ? "" : "/status")
+                                    .asTable();
+                    default -> update(write, "/" + write.operation());
+                });
     }
 
     private Request update(Case write, String subresource) {
-        if (stored.isEmpty()) { store(); }
+        if (stored.isEmpty()) {
+            store();
+        }
         var source = subresource.equals("/scale") ? subresource : "";
-        var current = stored.computeIfAbsent(source, path -> server.send(Request.get(objectPath + path)).orThrow());
+        var current =
+                stored.computeIfAbsent(
+                        source, path -> server.send(Request.get(objectPath + path)).orThrow());
         return Request.put(objectPath + subresource + DRY_RUN, write.applyTo(current));
     }
 
@@ -66,12 +88,18 @@ final class ExampleSession {
         stored.put("", current);
     }
 
-    /** Returns what is compared of a response. Generated names, tokens and ages differ between any two servers. */
+    /**
+     * Returns what is compared of a response. Generated names, tokens and ages differ between any
+     * two servers.
+     */
     static Observation observe(Response response) {
         var outcome = response.outcome().deepCopy();
         if (outcome.path("object") instanceof ObjectNode object) {
-            if (object.path("status") instanceof ObjectNode status && status.has("token")) { status.put("token", "<token>"); }
-            object.path("columnDefinitions").forEach(column -> ((ObjectNode) column).remove("description"));
+            if (object.path("status") instanceof ObjectNode status && status.has("token")) {
+                status.put("token", "<token>");
+            }
+            object.path("columnDefinitions")
+                    .forEach(column -> ((ObjectNode) column).remove("description"));
             Json.objectsAt(object, "rows").forEach(ExampleSession::normalizeRow);
         }
         return Observation.of(outcome);
@@ -82,7 +110,12 @@ final class ExampleSession {
         var cells = row.withArray("cells");
         for (int i = 0; i < cells.size(); i++) {
             if (cells.get(i).isString()) {
-                cells.set(i, cells.get(i).asString().replaceAll("\\b(\\d+[ydhms]){1,2}\\b(?=$| ago)", "<age>").replaceAll(":3[012]\\d{3}/", ":<port>/"));
+                cells.set(
+                        i,
+                        cells.get(i)
+                                .asString()
+                                .replaceAll("\\b(\\d+[ydhms]){1,2}\\b(?=$| ago)", "<age>")
+                                .replaceAll(":3[012]\\d{3}/", ":<port>/"));
             }
         }
     }

@@ -29,8 +29,7 @@ final class ProtobufMessageCompiler {
     private final Map<String, ObjectNode> messages = new TreeMap<>();
     private final ArrayDeque<Descriptor> tasks = new ArrayDeque<>();
 
-    ProtobufMessageCompiler(
-            Map<String, ObjectNode> definitions, GoFields goFields) {
+    ProtobufMessageCompiler(Map<String, ObjectNode> definitions, GoFields goFields) {
         this.definitions = definitions;
         this.goFields = goFields;
     }
@@ -115,7 +114,6 @@ final class ProtobufMessageCompiler {
     private static String normalize(String name) {
         return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
     }
-
 
     /** Returns {@code io.k8s.api.core.v1.PodSpec} for {@code k8s.io.api.core.v1.PodSpec}. */
     private static String definitionName(Descriptor message) {

@@ -1,9 +1,9 @@
 package dev.kaptan.api.model.apply;
 
-import dev.kaptan.api.model.schema.Schema;
-import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.apply.ApplyVersionConverter.TypedObject;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.schema.EmptyFields;
+import dev.kaptan.api.model.schema.Schema;
 
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +131,10 @@ public final class FieldManager {
         ObjectNode empty = Json.object();
         empty.set("apiVersion", like.path("apiVersion"));
         empty.set("kind", like.path("kind"));
-Schema schema = versioned(empty, writer.apiVersion()).schema();
-        if (schema != null && !schema.definition().isEmpty()) { EmptyFields.normalize(empty, schema); }
+        Schema schema = versioned(empty, writer.apiVersion()).schema();
+        if (schema != null && !schema.definition().isEmpty()) {
+            EmptyFields.normalize(empty, schema);
+        }
         return empty;
     }
 

@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.builtin;
 
-import java.util.List;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.release.ReleaseApi;
@@ -12,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Upstream's OpenAPI type definitions, each loaded from the jar on first use. */

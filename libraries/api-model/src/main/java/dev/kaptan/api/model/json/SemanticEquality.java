@@ -8,7 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Compares JSON trees like upstream's {@code equality.Semantic}. Numbers are compared by value. An empty list equals an absent one. An empty object does not, because it may be a pointer in Go.
+ * Compares JSON trees like upstream's {@code equality.Semantic}. Numbers are compared by value. An
+ * empty list equals an absent one. An empty object does not, because it may be a pointer in Go.
  */
 public final class SemanticEquality {
 

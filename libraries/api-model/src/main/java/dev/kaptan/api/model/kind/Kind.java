@@ -95,9 +95,13 @@ public record Kind(
         return !schema.definition().isEmpty();
     }
 
-    /** Adds and drops empty fields as {@link EmptyFields} does. Custom resources stay as they are. */
+    /**
+     * Adds and drops empty fields as {@link EmptyFields} does. Custom resources stay as they are.
+     */
     public void normalizeEmptyFields(ObjectNode object) {
-        if (isTyped()) { EmptyFields.normalize(object, schema); }
+        if (isTyped()) {
+            EmptyFields.normalize(object, schema);
+        }
     }
 
     public boolean supportsVerb(String verb) {

@@ -1,12 +1,14 @@
 package dev.kaptan.api.model.schema;
 
-import tools.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives an object of a built-in kind the empty fields that Go's JSON encoder would write, and no others. For example, a container always has {@code
- * resources}, and never an empty {@code args}. Objects in this form are equal exactly if upstream's are.
+ * Gives an object of a built-in kind the empty fields that Go's JSON encoder would write, and no
+ * others. For example, a container always has {@code resources}, and never an empty {@code args}.
+ * Objects in this form are equal exactly if upstream's are.
  */
 public final class EmptyFields {
     private EmptyFields() {}
@@ -29,16 +31,19 @@ public final class EmptyFields {
 
     /** Storage does not tell an empty list from an unset one, so both become null. */
     private static void addUnset(ObjectNode object, Schema schema) {
-        schema.zeroValues().forEach((name, zero) -> {
-            JsonNode value = object.get(name);
-            if (value == null || value.isArray() && value.isEmpty()) {
-                object.set(name, zero.deepCopy());
-            }
-        });
+        schema.zeroValues()
+                .forEach((name, zero) -> {
+                    JsonNode value = object.get(name);
+                    if (value == null || value.isArray() && value.isEmpty()) {
+                        object.set(name, zero.deepCopy());
+                    }
+                });
     }
 
     private static void normalizeNested(JsonNode value, @Nullable Schema schema) {
-        if (schema == null) { return; }
+        if (schema == null) {
+            return;
+        }
         if (value instanceof ObjectNode object) {
             normalize(object, schema);
         } else {

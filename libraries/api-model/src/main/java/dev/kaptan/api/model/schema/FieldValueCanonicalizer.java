@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.schema;
 
-import java.time.Instant;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.quantity.Quantity;
 
@@ -11,11 +10,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,7 +27,6 @@ public final class FieldValueCanonicalizer {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
-
 
     private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
@@ -67,13 +64,12 @@ public final class FieldValueCanonicalizer {
         return text(value, Quantity.parse(text).roundedToMilli().toString());
     }
 
-
     private static JsonNode value(JsonNode value, Schema schema) {
         if (value.isNull()) {
             return GoZeroValue.of(schema);
         }
         if (value instanceof ObjectNode object) {
-rewriteFields(object, schema);
+            rewriteFields(object, schema);
         } else if (value instanceof ArrayNode array) {
             elements(array, schema.items());
         } else if (schema.type() == Schema.ValueType.STRING && !schema.definition().isEmpty()) {

@@ -13,8 +13,8 @@ public final class SchemaDefaulting {
     private SchemaDefaulting() {}
 
     /**
-     * Sets missing, null and unset fields in {@code tree} to their defaults, including fields nested in
-     * those defaults.
+     * Sets missing, null and unset fields in {@code tree} to their defaults, including fields
+     * nested in those defaults.
      */
     public static void apply(ObjectNode tree, Schema schema) {
         applyToObject(tree, schema);
@@ -34,7 +34,9 @@ public final class SchemaDefaulting {
     private static void applyToObject(ObjectNode object, Schema schema) {
         for (Map.Entry<String, Schema> property : schema.properties().entrySet()) {
             JsonNode value = object.get(property.getKey());
-            if (value == null || value.isNull() || value.equals(schema.zeroValues().get(property.getKey()))) {
+            if (value == null
+                    || value.isNull()
+                    || value.equals(schema.zeroValues().get(property.getKey()))) {
                 setDefault(object, property.getKey(), property.getValue());
                 value = object.get(property.getKey());
             }
@@ -50,6 +52,8 @@ public final class SchemaDefaulting {
 
     private static void setDefault(ObjectNode object, String name, Schema schema) {
         JsonNode value = schema.defaultValue();
-        if (value != null) { object.set(name, value.deepCopy()); }
+        if (value != null) {
+            object.set(name, value.deepCopy());
+        }
     }
 }
