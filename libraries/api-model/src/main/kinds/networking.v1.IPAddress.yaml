@@ -10,4 +10,3 @@ strategy: IpAddressStrategy
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: ParentRef, computed: addressParent, description: The object that has the address}
-- {name: Age, computed: age, description: Time since creation}

@@ -37,11 +37,15 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
             line.get("result").forEachEntry((path, value) -> changes.put(path, value.asString()));
             results.put(
                     recorded,
-                    changes.containsKey("reason")
+                    isRefusal(changes)
                             ? new Observation(changes)
                             : base(results, recorded).with(changes));
         }
         return new CaseRecording(example, results);
+    }
+
+    private static boolean isRefusal(Map<String, String> leaves) {
+        return !leaves.getOrDefault("reason", Difference.ABSENT).equals(Difference.ABSENT);
     }
 
     private static Observation base(Map<Case, Observation> results, Case edited) {
@@ -54,7 +58,7 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
         results.forEach((recorded, result) -> {
             var line = recorded.toJson();
             var leaves =
-                    result.leaves().containsKey("reason")
+                    isRefusal(result.leaves())
                             ? result.leaves()
                             : result.changesFrom(base(results, recorded));
             leaves.forEach(line.putObject("result")::put);

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.kind;
 
 import dev.kaptan.api.model.custom.CustomResourceSchema;
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.rule.CelRuleValidator.ValidationResult;
 import dev.kaptan.api.model.schema.EnumValidation;
@@ -70,6 +71,11 @@ public final class ObjectValidation {
             Kind kind, ObjectNode object, ObjectNode old, Consumer<List<String>> warn) {
         var errors = new FieldErrors();
         ObjectMetaValidation.validateUpdate(object, old, errors);
+        if (!Json.text(object, "metadata", "generateName")
+                .equals(Json.text(old, "metadata", "generateName"))) {
+            ObjectMetaValidation.validateGenerateName(
+                    object.path("metadata"), kind.strategy()::validateName, errors);
+        }
         checkFinalizers(kind, object, errors);
         List<Cause> own = newErrors(kind, kind.strategy().validateUpdate(object, old), old);
         checkSchema(kind, object, old, own, errors, warn);

@@ -45,16 +45,22 @@ public final class ObjectMetaValidation {
 
     private static void validateName(
             JsonNode metadata, Function<String, List<String>> nameRule, FieldErrors errors) {
-        String prefix = metadata.path("generateName").asString("");
+        validateGenerateName(metadata, nameRule, errors);
         String name = metadata.path("name").asString("");
-        if (!prefix.isEmpty()) {
-            errors.invalid(
-                    "metadata.generateName", prefix, nameRule.apply(withoutTrailingDash(prefix)));
-        }
         if (name.isEmpty()) {
             errors.required("metadata.name", "name or generateName is required");
         } else {
             errors.invalid("metadata.name", name, nameRule.apply(name));
+        }
+    }
+
+    /** Validates {@code generateName}, if it is set, as the prefix of a name. */
+    public static void validateGenerateName(
+            JsonNode metadata, Function<String, List<String>> nameRule, FieldErrors errors) {
+        String prefix = metadata.path("generateName").asString("");
+        if (!prefix.isEmpty()) {
+            errors.invalid(
+                    "metadata.generateName", prefix, nameRule.apply(withoutTrailingDash(prefix)));
         }
     }
 

@@ -17,17 +17,35 @@ import java.util.List;
  * @param ignored the selectors that could not be parsed, for {@code evaluationError}
  */
 record AccessAttributes(RequestInfo request, List<String> ignored) {
+    /** The server ignores the other metadata of a review. */
+    private static final List<String> CLIENT_METADATA =
+            List.of(
+                    "name",
+                    "generateName",
+                    "labels",
+                    "annotations",
+                    "finalizers",
+                    "ownerReferences");
 
     /**
-     * Validates and parses a review's spec.
+     * Validates a review and parses its spec.
      *
      * @param kind the review's kind; all but self reviews must name a user or group
      * @param namespace the review's namespace; empty if it has none
      * @throws ApiException Invalid, with upstream's message
      */
-    static AccessAttributes of(ObjectNode spec, String kind, String namespace) {
+    static AccessAttributes of(ObjectNode review, String kind, String namespace) {
+        ObjectNode spec = Json.ensureObject(review, "spec");
         var errors = new FieldErrors();
         check(spec, errors);
+        if (CLIENT_METADATA.stream().anyMatch(review.path("metadata")::has)) {
+            errors.invalidValue(
+                    "metadata",
+                    review.path("metadata").toString(),
+                    kind.startsWith("Local")
+                            ? "must be empty except for namespace"
+                            : "must be empty");
+        }
         if (!kind.startsWith("Self")
                 && Json.text(spec, "user").isEmpty()
                 && spec.path("groups").isEmpty()) {

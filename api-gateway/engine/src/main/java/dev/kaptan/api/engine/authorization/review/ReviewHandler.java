@@ -69,7 +69,7 @@ public final class ReviewHandler {
                     case "SelfSubjectAccessReview",
                             "SubjectAccessReview",
                             "LocalSubjectAccessReview" ->
-                            access(resource.kind().kind(), request, spec);
+                            access(resource.kind().kind(), request, review);
                     case "SelfSubjectRulesReview" -> {
                         review.putObject("metadata");
                         review.putObject("spec");
@@ -91,9 +91,15 @@ public final class ReviewHandler {
         return status;
     }
 
-    private ObjectNode access(String kind, ApiRequest request, ObjectNode spec) {
-        var requested = AccessAttributes.of(spec, kind, request.info().namespace());
-        User user = kind.startsWith("Self") ? request.user() : ReviewUserInfo.ofSpec(spec);
+    private ObjectNode access(String kind, ApiRequest request, ObjectNode review) {
+        var requested = AccessAttributes.of(review, kind, request.info().namespace());
+        if (kind.startsWith("Local")) {
+            MetadataFields.of(review).put("namespace", request.info().namespace());
+        }
+        User user =
+                kind.startsWith("Self")
+                        ? request.user()
+                        : ReviewUserInfo.ofSpec(Json.ensureObject(review, "spec"));
         ObjectNode status = Json.object();
         switch (authorizer.authorize(user, requested.request())) {
             case Decision.Allowed(String reason) -> setDecision(status, true, false, reason);

@@ -80,6 +80,7 @@ public final class TokenSubresource {
         ObjectNode account = require(serviceAccounts, info.namespace(), info.name());
         DecodedObject decoded = RequestBodyDecoder.object(requestKind, request);
         ObjectNode body = decoded.object();
+        requireSameAccount(body, account);
         DisabledFields.drop(release, requestKind.schema(), body, null);
         WriteTarget target = WriteTarget.of(serviceAccounts, request);
         applyDefaults(body);
@@ -102,9 +103,22 @@ public final class TokenSubresource {
         }
     }
 
+    private static void requireSameAccount(ObjectNode request, ObjectNode account) {
+        String uid = MetadataFields.uid(request);
+        if (!uid.isEmpty() && !uid.equals(MetadataFields.uid(account))) {
+            throw ApiException.conflict(
+                    "authentication.k8s.io",
+                    "TokenRequest",
+                    MetadataFields.name(account),
+                    "the UID in the token request (%s) does not match the UID of the service account (%s)"
+                            .formatted(uid, MetadataFields.uid(account)));
+        }
+    }
+
     private void fill(ObjectNode response, ObjectNode account, TokenClaims claims) {
         ObjectNode metadata = response.putObject("metadata");
         metadata.put("name", MetadataFields.name(account)).put("namespace", claims.namespace());
+        metadata.put("uid", MetadataFields.uid(account));
         metadata.put("creationTimestamp", MetadataFields.format(claims.issuedAt()));
         ObjectNode spec = Json.ensureObject(response, "spec");
         var audiences = spec.putArray("audiences");

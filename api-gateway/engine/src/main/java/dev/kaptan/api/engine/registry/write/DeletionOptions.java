@@ -167,7 +167,9 @@ public record DeletionOptions(
         String orphan = tree.path("orphanDependents").asString("");
         return new DeletionOptions(
                 seconds(tree.path("gracePeriodSeconds")),
-                propagation(tree.path("propagationPolicy").asString("")),
+                tree.hasNonNull("propagationPolicy")
+                        ? propagation(tree.get("propagationPolicy").asString(""))
+                        : null,
                 orphan.isEmpty() ? null : orphan.equals("true"),
                 Json.text(tree, "preconditions", "uid"),
                 Json.text(tree, "preconditions", "resourceVersion"),
@@ -187,9 +189,8 @@ public record DeletionOptions(
         }
     }
 
-    private static @Nullable PropagationPolicy propagation(String policy) {
+    private static PropagationPolicy propagation(String policy) {
         return switch (policy) {
-            case "" -> null;
             case "Orphan" -> PropagationPolicy.ORPHAN;
             case "Background" -> PropagationPolicy.BACKGROUND;
             case "Foreground" -> PropagationPolicy.FOREGROUND;

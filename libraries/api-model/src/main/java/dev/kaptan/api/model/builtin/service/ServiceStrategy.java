@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The strategy for Services, based on upstream's registry/core/service. It does not allocate IPs or
@@ -67,7 +68,10 @@ public final class ServiceStrategy implements KindStrategy {
             spec.put("externalTrafficPolicy", "Cluster");
         }
         if (type.equals("ExternalName")) {
-            spec.remove("internalTrafficPolicy");
+            // An unknown policy stays, so that validation rejects it.
+            if (Set.of("Cluster", "Local").contains(Json.text(spec, "internalTrafficPolicy"))) {
+                spec.remove("internalTrafficPolicy");
+            }
         } else if (!spec.has("internalTrafficPolicy")) {
             spec.put("internalTrafficPolicy", "Cluster");
         }
