@@ -171,8 +171,9 @@ final class RecordedRequestReplayer {
                 samples.path(resource(collection)) instanceof ObjectNode known
                         ? known.deepCopy()
                         : Json.object();
-        var metadata = object.putObject("metadata");
-        metadata.put("name", name).putObject("annotations").put("y", "0");
+        if (!collection.endsWith("accessreviews")) {
+            object.putObject("metadata").put("name", name).putObject("annotations").put("y", "0");
+        }
         return object;
     }
 

@@ -19,6 +19,10 @@ public record JvmCommandLineBuilder(Installation installation) {
     /** The main class of the supervisor process. */
     public static final String SUPERVISOR_CLASS = "dev.kaptan.cli.supervisor.SupervisorMain";
 
+    /** Prefixes of the few jars that the supervisor needs to read {@code config.yaml}. */
+    private static final List<String> SUPERVISOR_JARS =
+            List.of("kaptan-cli", "kaptan-api-model", "snakeyaml-engine-");
+
     private static final List<String> OPTIONS =
             List.of(
                     "-XX:+UseSerialGC",
@@ -68,8 +72,7 @@ public record JvmCommandLineBuilder(Installation installation) {
     public List<String> supervisorCommand() throws IOException {
         var classPath =
                 DataDirectoryLayout.children(installation.lib()).stream()
-                        .filter(jar ->
-                                jar.startsWith("kaptan-cli") || jar.startsWith("snakeyaml-engine-"))
+                        .filter(jar -> SUPERVISOR_JARS.stream().anyMatch(jar::startsWith))
                         .map(jar -> installation.lib().resolve(jar).toString())
                         .collect(Collectors.joining(File.pathSeparator));
         return List.of(

@@ -107,6 +107,8 @@ class DataDirectoryMarkerTest {
                                 "1",
                                 ClusterSetting.NODES,
                                 "2",
+                                ClusterSetting.KUBERNETES_VERSION,
+                                "1.37",
                                 ClusterSetting.MANIFESTS,
                                 "/srv/manifests"));
     }

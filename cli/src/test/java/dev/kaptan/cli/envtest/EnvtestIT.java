@@ -1,10 +1,10 @@
 package dev.kaptan.cli.envtest;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.platform.ExternalPrograms;
 
@@ -148,7 +148,8 @@ class EnvtestIT {
 
     @Test
     void itReplacesOnlyItsOwnPrograms() throws IOException {
-        assertThat(new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root)).isEqualTo(folder);
+        assertThat(new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root))
+                .isEqualTo(folder);
         Files.writeString(folder.resolve("etcd"), "the real one");
         assertThatThrownBy(() -> new EnvtestAssets(BUILT, KubernetesRelease.DEFAULT).write(root))
                 .hasMessageContaining("was not written by kaptan envtest");

@@ -12,9 +12,13 @@ import dev.kaptan.controller.loop.ControllerContext;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttributesClass;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+import java.util.Collection;
 
 /** Keeps a VolumeAttributesClass from being deleted while a volume or claim uses it (KEP-3751). */
 public final class AttributesClassProtectionController implements ControlLoop {
+    private final KubernetesClient reader;
     private final DynamicClient client;
     private final Store<VolumeAttributesClass> classes;
     private final Store<PersistentVolumeClaim> claims;
@@ -22,9 +26,8 @@ public final class AttributesClassProtectionController implements ControlLoop {
     private final Controller<String> controller;
 
     public AttributesClassProtectionController(ControllerContext context) {
-        client =
-                new DynamicClient(
-                        context.of("volumeattributesclass-protection-controller").client());
+        reader = context.of("volumeattributesclass-protection-controller").client();
+        client = new DynamicClient(reader);
         controller = context.controllers().controller("vac_protection", 1, this::sync);
         var informers = context.informers();
         classes = informers.of(VolumeAttributesClass.class).store();
@@ -64,17 +67,31 @@ public final class AttributesClassProtectionController implements ControlLoop {
                     client,
                     attributes,
                     ProtectionFinalizers.VAC_PROTECTION,
-                    isUsed(name),
+                    ProtectionFinalizers.isDeletionCandidate(
+                                    attributes, ProtectionFinalizers.VAC_PROTECTION)
+                            && isUsed(name),
                     "/apis/storage.k8s.io/v1/volumeattributesclasses/" + name);
         }
         return ReconcileResult.done();
     }
 
+    /** Confirms an unused class with the API server, because the caches may lack a new claim. */
     private boolean isUsed(String name) {
-        return volumes.list().stream()
+        return isUsed(name, volumes.list(), claims.list())
+                || isUsed(
+                        name,
+                        reader.persistentVolumes().list().getItems(),
+                        reader.persistentVolumeClaims().inAnyNamespace().list().getItems());
+    }
+
+    private static boolean isUsed(
+            String name,
+            Collection<PersistentVolume> volumes,
+            Collection<PersistentVolumeClaim> claims) {
+        return volumes.stream()
                         .anyMatch(volume ->
                                 name.equals(volume.getSpec().getVolumeAttributesClassName()))
-                || claims.list().stream().anyMatch(claim -> uses(claim, name));
+                || claims.stream().anyMatch(claim -> uses(claim, name));
     }
 
     private static boolean uses(PersistentVolumeClaim claim, String name) {

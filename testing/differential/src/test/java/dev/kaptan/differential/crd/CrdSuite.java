@@ -29,7 +29,7 @@ interface CrdSuite {
         return List.of(
                 new ValueSuite(),
                 new RatchetingSuite(),
-                new DefinitionSuite(),
+                new CrdValidationSuite(),
                 new RuleSuite(),
                 new PatchSuite());
     }

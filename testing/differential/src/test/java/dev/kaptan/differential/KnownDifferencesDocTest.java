@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Keeps the last section of the page of known differences equal to the accepted differences. */
-class KnownDifferencesPageTest {
+class KnownDifferencesDocTest {
     private static final Path PAGE = Path.of("../../docs/reference/known-differences.md");
     private static final String HEADING = "## Differences in the comparison with Kubernetes\n";
     private static final String INTRODUCTION =

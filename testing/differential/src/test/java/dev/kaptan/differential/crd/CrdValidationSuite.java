@@ -13,7 +13,7 @@ import java.util.List;
  * Creates CRDs with each value of each schema keyword at each kind of place, to compare which are
  * accepted and how they read back.
  */
-final class DefinitionSuite implements CrdSuite {
+final class CrdValidationSuite implements CrdSuite {
 
     private static final TestCrd CRD = new TestCrd("Definition");
 
