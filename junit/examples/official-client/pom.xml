@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <client.version>24.0.0</client.version>
+    <client.version>27.0.0</client.version>
   </properties>
 
   <dependencies>

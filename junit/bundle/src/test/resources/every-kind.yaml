@@ -38,7 +38,8 @@ spec: {ports: [{port: 80}]}
 ---
 apiVersion: v1
 kind: Endpoints
-metadata: {name: every-kind}
+# Deleting a Service also deletes the Endpoints of the same name.
+metadata: {name: every-kind-without-service}
 subsets: [{addresses: [{ip: 10.1.2.3}], ports: [{port: 80}]}]
 ---
 apiVersion: v1

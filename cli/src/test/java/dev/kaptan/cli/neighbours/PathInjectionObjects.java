@@ -60,7 +60,7 @@ final class PathInjectionObjects {
                   "dataSource": {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "a/status"}}
                 """);
         pod("consumer", "", volume("\"persistentVolumeClaim\": {\"claimName\": \"copy\"}"));
-        pod("budgeted", owner("v1/namespaces/loud/pods/target/log", "Scaled", "a", "gone"), "");
+        pod("budgeted", owner("apps/..", "Scaled", "a", "gone"), "");
         create(
                 BUDGETS,
                 "budget",

@@ -24,17 +24,32 @@ class ExampleProjectsIT {
 
     @TempDir private Path project;
 
-    @ParameterizedTest(name = "{0} on Java {1} {3}")
+    @ParameterizedTest(name = "{0} on Java {1}")
     @CsvSource({
-        "java-operator-sdk, 21, 10,",
-        "spring-cloud-kubernetes, 25, 2,",
-        "quarkus, 21, 1,",
-        "fabric8-6, 21, 2,",
-        "official-client, 25, 2,",
-        "official-client, 21, 2, -Dclient.version=27.0.0"
+        "java-operator-sdk, 21, 10",
+        "spring-cloud-kubernetes, 25, 2",
+        "quarkus, 21, 1",
+        "fabric8-6, 21, 2",
+        "official-client, 21, 2"
     })
-    void itsTestsPass(String name, int java, int tests, String option) throws Exception {
+    void itsTestsPass(String name, int java, int tests) throws Exception {
         PathUtils.copyDirectory(EXAMPLES.resolve(name), project);
+        assertTestsPass(java, tests, null);
+    }
+
+    /** The official client rejects a response with a field that is newer than its models. */
+    @Test
+    void anOldOfficialClientWorksWithAnOldKubernetesVersion() throws Exception {
+        PathUtils.copyDirectory(EXAMPLES.resolve("official-client"), project);
+        var test = project.resolve("src/test/java/com/example/PodInformerTest.java");
+        Files.writeString(
+                test,
+                Files.readString(test)
+                        .replace("@KaptanTest", "@KaptanTest(kubernetesVersion = \"1.34\")"));
+        assertTestsPass(25, 2, "-Dclient.version=24.0.0");
+    }
+
+    private void assertTestsPass(int java, int tests, String option) throws Exception {
         assertThat(mavenTest(java, option))
                 .contains(
                         "Tests run: %d, Failures: 0, Errors: 0, Skipped: 0\n".formatted(tests),
