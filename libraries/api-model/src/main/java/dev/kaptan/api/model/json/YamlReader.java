@@ -47,6 +47,9 @@ final class YamlReader {
      */
     private static final int NODE_OVERHEAD = 16;
 
+    private static final LoadSettings SETTINGS =
+            LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+
     private final Iterator<Event> events;
     private final Map<Anchor, JsonNode> anchors = new HashMap<>();
     private final List<String> duplicates = new ArrayList<>();
@@ -54,8 +57,7 @@ final class YamlReader {
     private int depth;
 
     private YamlReader(byte[] yaml) {
-        var settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-        events = new Parse(settings).parseInputStream(new ByteArrayInputStream(yaml)).iterator();
+        events = new Parse(SETTINGS).parseInputStream(new ByteArrayInputStream(yaml)).iterator();
     }
 
     /**
@@ -64,9 +66,8 @@ final class YamlReader {
      * @throws MalformedBodyException if the text is not YAML
      */
     static Yaml.ParsedYaml read(byte[] yaml) {
-        var reader = new YamlReader(withoutJsonTabs(yaml));
         try {
-            return new Yaml.ParsedYaml(reader.document(), reader.duplicates);
+            return readAllowingTabs(yaml);
         } catch (MarkedYamlEngineException e) {
             throw MalformedBodyException.of(
                     "line " + (line(e.getProblemMark()) + 1) + ": " + problem(e));
@@ -75,23 +76,20 @@ final class YamlReader {
         }
     }
 
-    /**
-     * Replaces the tabs in a JSON document, which can only be white space. YAML allows them there
-     * too, but SnakeYAML does not.
-     */
-    private static byte[] withoutJsonTabs(byte[] yaml) {
-        String text = new String(yaml, StandardCharsets.ISO_8859_1);
-        return text.indexOf('\t') >= 0 && isJson(yaml)
-                ? text.replace('\t', ' ').getBytes(StandardCharsets.ISO_8859_1)
-                : yaml;
+    private static Yaml.ParsedYaml readAllowingTabs(byte[] yaml) {
+        try {
+            return new YamlReader(yaml).parsed();
+        } catch (MarkedYamlEngineException e) {
+            if (!e.getProblem().contains("(TAB)")) {
+                throw e;
+            }
+            String spaced = YamlTabs.toSpaces(new String(yaml, StandardCharsets.UTF_8), SETTINGS);
+            return new YamlReader(spaced.getBytes(StandardCharsets.UTF_8)).parsed();
+        }
     }
 
-    private static boolean isJson(byte[] yaml) {
-        try {
-            return Json.parse(yaml).isContainer();
-        } catch (MalformedBodyException otherYaml) {
-            return false;
-        }
+    private Yaml.ParsedYaml parsed() {
+        return new Yaml.ParsedYaml(document(), duplicates);
     }
 
     private static int line(Optional<Mark> mark) {
