@@ -198,6 +198,18 @@ class BadInputTest {
     }
 
     @Test
+    void reportsTheErrorOfAdmissionBeforeThatOfAResourceVersion() {
+        assertRejected(
+                call(
+                        "POST",
+                        "/api/v1/namespaces/absent/configmaps",
+                        "{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"}}"),
+                404,
+                "NotFound",
+                "namespaces \"absent\" not found");
+    }
+
+    @Test
     void rejectsCreatingAnExistingObject() {
         cluster.post(MAPS, "{\"metadata\":{\"name\":\"a\"}}");
         assertRejected(

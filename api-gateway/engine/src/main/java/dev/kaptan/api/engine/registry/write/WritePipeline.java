@@ -12,6 +12,7 @@ import dev.kaptan.api.model.status.Status;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
@@ -57,11 +58,12 @@ public final class WritePipeline {
      * @throws ApiException AlreadyExists, or an error from a pipeline step
      */
     public WriteResult create(WriteTarget collectionTarget, ObjectNode object) {
-        if (!MetadataFields.of(object).path("resourceVersion").asString("").isEmpty()) {
-            throw ApiException.badRequest(
-                    "resourceVersion should not be set on objects to be created");
-        }
+
+        JsonNode resourceVersion = MetadataFields.of(object).get("resourceVersion");
         SystemMetadataGuard.wipe(object);
+        if (resourceVersion != null) {
+            MetadataFields.of(object).set("resourceVersion", resourceVersion);
+        }
         WriteTarget target = collectionTarget.named(MetadataFields.name(object));
         boolean generated =
                 target.name().isEmpty()
@@ -98,7 +100,7 @@ public final class WritePipeline {
                         null,
                         false,
                         effects);
-        return switch (steps.run(pendingWrite)) {
+        return switch (steps.create(pendingWrite)) {
             case ConditionalWriteResult.Done(StoredObject stored) ->
                     new WriteResult(stored, true, effects.warnings());
             case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->

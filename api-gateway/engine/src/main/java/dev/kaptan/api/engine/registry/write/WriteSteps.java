@@ -21,11 +21,13 @@ import dev.kaptan.api.model.status.Status.Cause;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -56,6 +58,28 @@ final class WriteSteps {
 
     /** Runs all steps and stores the result, unless the stored object has changed meanwhile. */
     ConditionalWriteResult run(PendingWrite pendingWrite) {
+        return run(pendingWrite, WriteSteps::write);
+    }
+
+    /**
+     * Runs all steps for a POST. As upstream, admission's errors precede that of a resourceVersion.
+     */
+    ConditionalWriteResult create(PendingWrite pendingWrite) {
+        return run(
+                pendingWrite,
+                prepared -> {
+                    JsonNode resourceVersion =
+                            MetadataFields.of(prepared.object()).remove("resourceVersion");
+                    if (resourceVersion != null && !resourceVersion.asString("").isEmpty()) {
+                        throw ApiException.badRequest(
+                                "resourceVersion should not be set on objects to be created");
+                    }
+                    return write(prepared);
+                });
+    }
+
+    private ConditionalWriteResult run(
+            PendingWrite pendingWrite, Function<PendingWrite, ConditionalWriteResult> store) {
         try (WriteSideEffects effects = pendingWrite.effects()) {
             applyDefaults(pendingWrite);
             OwnerReferenceDeduplicator.drop(pendingWrite);
@@ -72,7 +96,7 @@ final class WriteSteps {
             if (prepared.writeScope() == WriteScope.MAIN) {
                 prepared.kind().strategy().canonicalize(prepared.object());
             }
-            ConditionalWriteResult writeResult = write(prepared);
+            ConditionalWriteResult writeResult = store.apply(prepared);
             if (writeResult instanceof ConditionalWriteResult.Done) {
                 effects.commit();
             }
