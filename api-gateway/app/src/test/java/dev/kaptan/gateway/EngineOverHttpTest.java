@@ -122,6 +122,9 @@ class EngineOverHttpTest {
     void readinessIsPublic() throws Exception {
         var nobody = gateway.withoutCertificate();
         assertThat(gateway.get(nobody, "/readyz").body()).isEqualTo("ok");
+        assertThat(gateway.get(nobody, "/metrics/slis").statusCode()).isIn(401, 403);
+        assertThat(gateway.get(gateway.admin(), "/metrics/slis").body())
+                .contains("kubernetes_healthcheck{name=\"ping\",type=\"livez\"} 1\n");
         assertThat(gateway.get(nobody, "/livez").body()).isEqualTo("ok");
         assertThat(gateway.get(nobody, "/api/v1/namespaces").statusCode()).isEqualTo(403);
     }

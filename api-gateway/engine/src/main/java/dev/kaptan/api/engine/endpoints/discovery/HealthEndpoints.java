@@ -48,6 +48,31 @@ final class HealthEndpoints {
         return text(healthy ? 200 : 500, verbose ? lines(endpoint, requested, healthy) : "ok");
     }
 
+    /** Runs all checks and returns their results as Prometheus gauges (KEP-3466). */
+    Document serviceLevelIndicators() {
+        var text =
+                new StringBuilder(
+"""
+# HELP kubernetes_healthcheck The result of a health check: 1 if it passed.
+# TYPE kubernetes_healthcheck gauge
+""");
+        for (HealthCheck check : checks.of(name -> true)) {
+            for (String endpoint : List.of("healthz", "livez", "readyz")) {
+                if (belongs(check.name(), endpoint)) {
+                    text.append(
+                            "kubernetes_healthcheck{name=\"%s\",type=\"%s\"} %s\n"
+                                    .formatted(check.name(), endpoint, check.passed() ? 1 : 0));
+                }
+            }
+        }
+        return new Document(
+                200,
+                "text/plain; version=0.0.4; charset=utf-8",
+                Content.of(text.toString().getBytes(UTF_8)),
+                List.of(),
+                Map.of());
+    }
+
     private static boolean belongs(String check, String endpoint) {
         return switch (endpoint) {
             case "livez" -> LIVENESS_CHECKS.contains(check);

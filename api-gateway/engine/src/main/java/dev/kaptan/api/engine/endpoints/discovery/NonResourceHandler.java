@@ -176,6 +176,12 @@ public final class NonResourceHandler {
             case "api" -> core(currentDocuments(), request, parts);
             case "apis" -> named(currentDocuments(), request, parts);
             case "openapi" -> openApi(currentDocuments(), request, parts);
+            case "metrics" -> {
+                if (!parts.equals(List.of("metrics", "slis"))) {
+                    throw ApiException.unknownPath();
+                }
+                yield health.serviceLevelIndicators();
+            }
             case "healthz", "livez", "readyz" ->
                     health.serve(
                             parts.getFirst(),
