@@ -57,17 +57,19 @@ record NftTransaction(
     }
 
     /**
-     * A UDP Service address and one of its endpoint addresses, without the endpoint's index in the
-     * map.
+     * A UDP Service address and one of its endpoints (address and port), without the endpoint's
+     * index in the map.
      */
-    private record UdpMapping(String set, String frontend, String address) {
+    private record UdpMapping(String set, String frontend, String endpoint) {
 
         static UdpMapping of(NftElement element) {
             var key = element.key();
             return new UdpMapping(
-                    element.set(),
-                    key.substring(0, key.lastIndexOf(" . ")),
-                    element.value().substring(0, element.value().indexOf(' ')));
+                    element.set(), key.substring(0, key.lastIndexOf(" . ")), element.value());
+        }
+
+        String address() {
+            return endpoint.substring(0, endpoint.indexOf(' '));
         }
     }
 

@@ -87,6 +87,7 @@ class ChangingServicesTest {
         "1 ready endpoint on this node, p1, 1 unready endpoint (p1); 1 terminating that serves"
                 + " (p2), p2",
         "1 ready endpoint on this node, p1, no endpoints, refused",
+        "1 ready endpoint on this node, p1, 1 ready endpoint that has no such socket, refused",
         "no endpoints, refused, 1 ready endpoint on this node, p1",
         "only an unready endpoint, refused, 1 ready endpoint on this node, p1"
     })
