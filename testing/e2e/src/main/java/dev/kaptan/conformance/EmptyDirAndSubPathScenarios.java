@@ -103,7 +103,7 @@ final class EmptyDirAndSubPathScenarios {
     }
 
     private static void mode(ClusterFixture cluster, String medium) throws InterruptedException {
-        expectOutput(cluster, "", medium, "stat -c %a /test-volume", "777");
+        expectOutput(cluster, "", medium, "stat -c %a /test-volume | tail -c 4", "777");
     }
 
     private static void file(ClusterFixture cluster, String user, String medium, String mode)

@@ -20,6 +20,7 @@ import java.util.Objects;
  */
 final class EmptyDirVolumePlugin implements VolumePlugin {
     private static final int MODE = 0777;
+
     private static final String ON_DISK = "disk";
     private static final String IN_MEMORY = "memory";
 
@@ -52,7 +53,10 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         }
         Files.createDirectories(path);
         boolean onDisk = isOnDisk(setup, path);
-        AtomicWriter.setMode(path, MODE);
+        // A new tmpfs already has this mode. As upstream, it keeps its sticky bit.
+        if (((Integer) Files.getAttribute(path, "unix:mode") & MODE) != MODE) {
+            AtomicWriter.setMode(path, MODE);
+        }
         var group = FsGroupPermissions.of(setup.pod());
         if (group != null) {
             group.grantWrite(path);

@@ -266,6 +266,14 @@ class VolumeManagerTest {
     }
 
     @Test
+    void anEmptyDirInMemoryKeepsTheStickyBitOfTmpfs() throws Exception {
+        assumeRoot();
+        var pod = with(volume().withNewEmptyDir().withMedium("Memory").endEmptyDir().build());
+        volumes.prepare(pod, ADDRESSES);
+        assertThat(permissions(dir(pod))).isEqualTo("0:0 1777");
+    }
+
+    @Test
     void checksTheTypeOfAHostPath() throws Exception {
         var file = Files.createFile(data.resolve("file"));
         var wrong = with(volume().withNewHostPath(file.toString(), "Directory").build());
