@@ -464,7 +464,8 @@ class AgentTest {
         assertThat(anonymous.statusCode()).isEqualTo(403);
         assertThat(anonymous.body()).contains("user=somebody");
         assertThat(get(null, "/pods").statusCode()).isEqualTo(401);
-        assertThat(get(null, "/healthz").statusCode()).isIn(200, 503);
+        assertThat(get(null, "/healthz").statusCode()).isEqualTo(401);
+        assertThat(asGateway("/healthz").statusCode()).isIn(200, 503);
     }
 
     /** The certificate lists neither all addresses of the host nor the names of load balancers. */

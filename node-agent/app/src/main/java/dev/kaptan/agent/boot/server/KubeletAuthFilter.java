@@ -14,24 +14,33 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Accepts clients whose verified certificate has an allowed common name. The metrics endpoints also
- * accept bearer tokens with {@code get} permission on {@code nodes/metrics} or {@code nodes/stats}.
+ * Accepts clients whose verified certificate has an allowed common name. The metrics and health
+ * endpoints also accept bearer tokens with {@code get} permission on a Node subresource (KEP-2862).
  */
 final class KubeletAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
-    /** The Node subresource that upstream authorizes for each path. */
-    private static final Map<String, String> SUBRESOURCES =
+    /**
+     * The Node subresources that grant access to each path, in the order that upstream tries them.
+     */
+    private static final Map<String, List<String>> SUBRESOURCES =
             Map.of(
-                    "/metrics", "metrics",
-                    "/metrics/cadvisor", "metrics",
-                    "/metrics/resource", "metrics",
-                    "/stats/summary", "stats");
+                    "/healthz",
+                    List.of("healthz", "proxy"),
+                    "/metrics",
+                    List.of("metrics"),
+                    "/metrics/cadvisor",
+                    List.of("metrics"),
+                    "/metrics/resource",
+                    List.of("metrics"),
+                    "/stats/summary",
+                    List.of("stats"));
 
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
 
@@ -50,7 +59,7 @@ final class KubeletAuthFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var client = commonName(request);
-        if (request.getRequestURI().equals("/healthz") || isAllowed(client)) {
+        if (isAllowed(client)) {
             chain.doFilter(request, response);
         } else if (client == null) {
             int verdict = authorizeToken(request);
@@ -70,12 +79,22 @@ final class KubeletAuthFilter extends HttpFilter {
         }
     }
 
-    /** Authorizes a request with a bearer token. Tokens can only read metrics and stats. */
+    /** Authorizes a request with a bearer token. Tokens can only read metrics and health. */
     private int authorizeToken(HttpServletRequest request) {
-        var subresource = SUBRESOURCES.get(request.getRequestURI());
-        if (subresource == null || !request.getMethod().equals("GET")) {
+        var subresources = SUBRESOURCES.get(request.getRequestURI());
+        if (subresources == null || !request.getMethod().equals("GET")) {
             return HttpServletResponse.SC_UNAUTHORIZED;
         }
+        for (var subresource : subresources) {
+            int verdict = authorizeToken(request, subresource);
+            if (verdict != HttpServletResponse.SC_FORBIDDEN) {
+                return verdict;
+            }
+        }
+        return HttpServletResponse.SC_FORBIDDEN;
+    }
+
+    private int authorizeToken(HttpServletRequest request, String subresource) {
         return tokens.authorize(
                 request,
                 user ->
