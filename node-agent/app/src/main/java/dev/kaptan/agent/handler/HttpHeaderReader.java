@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 
 /** Reads the header lines of an HTTP response, with a size limit and a deadline. */
 final class HttpHeaderReader {
@@ -37,6 +38,15 @@ final class HttpHeaderReader {
         return length > 0 && line.charAt(length - 1) == '\r'
                 ? line.substring(0, length - 1)
                 : line.toString();
+    }
+
+    /** Returns the next bytes as UTF-8 text. */
+    String text(int length) throws IOException {
+        var bytes = new byte[length];
+        for (int i = 0; i < length; i++) {
+            bytes[i] = (byte) read();
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     private int read() throws IOException {

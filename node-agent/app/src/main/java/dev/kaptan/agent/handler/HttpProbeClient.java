@@ -33,15 +33,16 @@ final class HttpProbeClient {
      * The status code and redirect target of a response.
      *
      * @param location the Location header, or null if absent
+     * @param body the start of the body of a redirect that has a Content-Length; otherwise empty
      */
-    record ResponseHead(int code, @Nullable String location) {}
+    record Response(int code, @Nullable String location, String body) {}
 
     /**
      * Sends a GET request and reads the response status and headers.
      *
      * @param deadline the deadline for the response, as a {@link System#nanoTime()} value
      */
-    static ResponseHead get(HttpUrl url, Map<String, String> headers, long deadline)
+    static Response get(HttpUrl url, Map<String, String> headers, long deadline)
             throws IOException {
         var request = request(url, headers).getBytes(StandardCharsets.UTF_8);
         try (var plain = new Socket()) {
@@ -88,18 +89,27 @@ final class HttpProbeClient {
         }
     }
 
-    private static ResponseHead readResponse(HttpHeaderReader head) throws IOException {
+    private static Response readResponse(HttpHeaderReader head) throws IOException {
         while (true) {
             int code = code(head.line());
             String location = null;
+            int length = 0;
             for (var line = head.line(); !line.isEmpty(); line = head.line()) {
                 var parts = line.split(":", 2);
                 if (parts.length == 2 && parts[0].equalsIgnoreCase("Location")) {
                     location = parts[1].strip();
+                } else if (parts.length == 2
+                        && parts[0].equalsIgnoreCase("Content-Length")
+                        && parts[1].strip().matches("[0-9]{1,9}")) {
+                    length =
+                            Math.min(
+                                    Integer.parseInt(parts[1].strip()),
+                                    ProbeOrHookResult.MAX_MESSAGE_LENGTH);
                 }
             }
             if (code >= 200 || code == 101) {
-                return new ResponseHead(code, location);
+                return new Response(
+                        code, location, code / 100 == 3 && code != 304 ? head.text(length) : "");
             }
         }
     }

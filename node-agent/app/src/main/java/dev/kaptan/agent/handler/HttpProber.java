@@ -52,18 +52,18 @@ final class HttpProber {
     /**
      * Follows redirects on the same host; a redirect to another host counts as the final response.
      */
-    private static int followRedirects(HttpUrl first, Map<String, String> headers, long deadline)
-            throws IOException {
+    private static HttpProbeClient.Response followRedirects(
+            HttpUrl first, Map<String, String> headers, long deadline) throws IOException {
         var url = first;
         for (int followed = 0; ; followed++) {
             var response = HttpProbeClient.get(url, headers, deadline);
             var next = REDIRECTS.contains(response.code()) ? response.location() : null;
             if (next == null) {
-                return response.code();
+                return response;
             }
             var location = url.resolve(next);
             if (!location.host().equals(first.host())) {
-                return response.code();
+                return response;
             }
             if (followed == MAX_REDIRECTS - 1) {
                 throw new IOException("stopped after 10 redirects");
@@ -97,10 +97,18 @@ final class HttpProber {
         return name;
     }
 
-    private static ProbeOrHookResult toResult(int code, HttpUrl url) {
-        return code >= 200 && code < 400
-                ? ProbeOrHookResult.success("HTTP probe of %s: %d".formatted(url, code))
-                : ProbeOrHookResult.failure("HTTP probe failed with statuscode: " + code);
+    private static ProbeOrHookResult toResult(HttpProbeClient.Response response, HttpUrl url) {
+        return switch (response.code() / 100) {
+            case 2 ->
+                    ProbeOrHookResult.success(
+                            "HTTP probe of %s: %d".formatted(url, response.code()));
+            case 3 ->
+                    ProbeOrHookResult.successWithWarning(
+                            "Probe terminated redirects, Response body: " + response.body());
+            default ->
+                    ProbeOrHookResult.failure(
+                            "HTTP probe failed with statuscode: " + response.code());
+        };
     }
 
     private static boolean isEmpty(@Nullable String text) {

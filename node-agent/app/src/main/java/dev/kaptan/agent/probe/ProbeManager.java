@@ -1,5 +1,6 @@
 package dev.kaptan.agent.probe;
 
+import dev.kaptan.agent.handler.ProbeOrHookResult;
 import dev.kaptan.agent.handler.ProbeOrHookRunner;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
 import dev.kaptan.agent.plan.ObservedPod;
@@ -31,6 +32,9 @@ public final class ProbeManager implements Prober {
 
         /** Called for each failed probe, even if the failure threshold is not reached yet. */
         void unhealthy(Pod pod, String container, String message);
+
+        /** Called for each probe that succeeded with a warning. */
+        void warning(Pod pod, String container, String message);
     }
 
     private record ProbeKey(String uid, String containerId, ProbeType kind) {}
@@ -100,11 +104,7 @@ public final class ProbeManager implements Prober {
                         started.countDown();
                     }
                 },
-                message ->
-                        listener.unhealthy(
-                                pod,
-                                container.name(),
-                                kind.displayName() + " probe failed: " + message),
+                result -> report(pod, container.name(), kind, result),
                 startedAt,
                 clock,
                 Thread::sleep,
@@ -151,5 +151,15 @@ public final class ProbeManager implements Prober {
                 health.remove(key.containerId);
             }
         });
+    }
+
+    private void report(Pod pod, String container, ProbeType kind, ProbeOrHookResult result) {
+        if (result.success()) {
+            listener.warning(
+                    pod, container, kind.displayName() + " probe warning: " + result.message());
+        } else {
+            listener.unhealthy(
+                    pod, container, kind.displayName() + " probe failed: " + result.message());
+        }
     }
 }

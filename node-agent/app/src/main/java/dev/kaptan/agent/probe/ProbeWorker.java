@@ -22,7 +22,7 @@ final class ProbeWorker implements Runnable {
     private final Supplier<ProbeOrHookResult> probe;
     private final Supplier<Boolean> enabled;
     private final Consumer<ProbeResult> onResult;
-    private final Consumer<String> onFailure;
+    private final Consumer<ProbeOrHookResult> onProblem;
     private final Instant startedAt;
     private final InstantSource clock;
     private final Sleeper sleeper;
@@ -39,7 +39,7 @@ final class ProbeWorker implements Runnable {
             Supplier<ProbeOrHookResult> probe,
             Supplier<Boolean> enabled,
             Consumer<ProbeResult> onResult,
-            Consumer<String> onFailure,
+            Consumer<ProbeOrHookResult> onProblem,
             Instant startedAt,
             InstantSource clock,
             Sleeper sleeper,
@@ -48,7 +48,7 @@ final class ProbeWorker implements Runnable {
         this.probe = probe;
         this.enabled = enabled;
         this.onResult = onResult;
-        this.onFailure = onFailure;
+        this.onProblem = onProblem;
         this.startedAt = startedAt;
         this.clock = clock;
         this.sleeper = sleeper;
@@ -81,8 +81,8 @@ final class ProbeWorker implements Runnable {
         if (Thread.currentThread().isInterrupted()) {
             return; // the container is stopping, so the result is meaningless
         }
-        if (!handlerResult.success()) {
-            onFailure.accept(handlerResult.message());
+        if (!handlerResult.success() || handlerResult.warning()) {
+            onProblem.accept(handlerResult);
         }
         var before = resultStreak.result();
         resultStreak =

@@ -35,4 +35,9 @@ public final class ProbeResultListener implements ProbeManager.ProbeListener {
     public void unhealthy(Pod pod, String container, String message) {
         events.warning(pod, container, "Unhealthy", message);
     }
+
+    @Override
+    public void warning(Pod pod, String container, String message) {
+        events.warning(pod, container, "ProbeWarning", message);
+    }
 }

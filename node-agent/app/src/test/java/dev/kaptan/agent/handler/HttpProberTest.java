@@ -160,8 +160,16 @@ class HttpProberTest {
                                         .getBytes(StandardCharsets.US_ASCII));
         assertThat(check("/old").message()).isEqualTo("HTTP probe failed with statuscode: 500");
         assertThat(requests.getLast()).startsWith("GET /new?a=1 ");
-        responder = text("HTTP/1.1 302 Found\r\nLocation: http://example.com/\r\n\r\n");
-        assertThat(check("/").success()).isTrue();
+        responder =
+                text(
+                        "HTTP/1.1 302 Found\r\n"
+                                + "Location: http://example.com/\r\n"
+                                + "Content-Length: 5\r\n\r\n"
+                                + "Moved");
+        assertThat(check("/"))
+                .isEqualTo(
+                        ProbeOrHookResult.successWithWarning(
+                                "Probe terminated redirects, Response body: Moved"));
         responder = text("HTTP/1.1 302 Found\r\nLocation: mailto:a@b\r\n\r\n");
         assertThat(check("/").success()).isTrue();
         responder = text("HTTP/1.1 302 Found\r\nLocation: /again\r\n\r\n");

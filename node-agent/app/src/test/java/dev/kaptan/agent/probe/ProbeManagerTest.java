@@ -32,6 +32,9 @@ class ProbeManagerTest {
 
         @Override
         public void unhealthy(Pod pod, String container, String message) {}
+
+        @Override
+        public void warning(Pod pod, String container, String message) {}
     }
 
     private final InMemoryContainerRuntime runtime =

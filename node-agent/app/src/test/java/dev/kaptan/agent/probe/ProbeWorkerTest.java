@@ -30,7 +30,7 @@ class ProbeWorkerTest {
                         () -> new ProbeOrHookResult(left.poll(), "said"),
                         () -> true,
                         verdicts::add,
-                        failures::add,
+                        failure -> failures.add(failure.message()),
                         START,
                         () -> now,
                         pause -> {
