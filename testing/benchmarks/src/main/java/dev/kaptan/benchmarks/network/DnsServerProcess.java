@@ -3,9 +3,9 @@ package dev.kaptan.benchmarks.network;
 import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -57,8 +57,9 @@ record DnsServerProcess(String name, Process process, int port) implements AutoC
         return new DnsServerProcess("CoreDNS", process, port);
     }
 
+    /** CoreDNS also listens on TCP, where an earlier benchmark may have left many ports in use. */
     private static int freePort() throws IOException {
-        try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }

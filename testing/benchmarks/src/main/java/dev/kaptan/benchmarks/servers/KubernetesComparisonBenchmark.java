@@ -8,6 +8,8 @@ import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkNodes;
 import dev.kaptan.benchmarks.servers.ControlPlanePair.ControlPlane;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
 
 /** Compares a standalone cluster with upstream's control plane in the first minutes of both. */
 @Command(
@@ -28,7 +30,6 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
     /** The size of the measured workloads relative to those that warm up this JVM. */
     private static final int WARM_UP_DIVISOR = 4;
 
-    private static final int MAX_WATCHES = 20;
     private static final String PODS = "/api/v1/namespaces/default/pods";
 
     enum Row {
@@ -135,7 +136,7 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                 atMost(1 / 3.0));
     }
 
-    /** The Nodes do not run the Pods, so a Pod's binding is its only event in the watch. */
+    /** The Nodes do not run the Pods. */
     private double secondsUntilBound(RunningCluster cluster)
             throws IOException, InterruptedException {
         var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
@@ -143,37 +144,24 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
             RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
             long begin = System.nanoTime();
             cluster.createDeployment("default", "load", replicas);
-            awaitBound(cluster);
-            double seconds = RunningCluster.secondsSince(begin);
-            requireAllBound(cluster);
-            return seconds;
+            RunningCluster.await(
+                    "the bindings", Duration.ofMillis(250), () -> areAllBound(cluster));
+            return RunningCluster.secondsSince(begin);
         } finally {
             simulated.stop();
         }
     }
 
-    /** kube-apiserver ends a watch that falls behind. A new one begins with all bound Pods. */
-    private void awaitBound(RunningCluster cluster) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try (var connection = cluster.endpoint().connect()) {
-                var bound = new AtomicInteger();
-                connection.watch(
-                        PODS + "?watch=true&fieldSelector=spec.nodeName!%3D",
-                        () -> bound.incrementAndGet() < replicas);
-                return;
-            } catch (IOException ended) {
-                if (attempt == MAX_WATCHES) {
-                    throw ended;
-                }
-            }
-        }
-    }
-
-    private static void requireAllBound(RunningCluster cluster) {
-        if (!cluster.isEmpty(PODS + "?fieldSelector=spec.nodeName%3D")) {
-            throw new IllegalStateException(
-                    "Pods changed after their binding, and were counted twice");
-        }
+    /** Polls, because a busy kube-apiserver ends a watch of all Pods again and again. */
+    private boolean areAllBound(RunningCluster cluster) {
+        var first =
+                cluster.client()
+                        .pods()
+                        .inNamespace("default")
+                        .list(new ListOptionsBuilder().withLimit(1L).build());
+        long others = Objects.requireNonNullElse(first.getMetadata().getRemainingItemCount(), 0L);
+        return first.getItems().size() + others == replicas
+                && cluster.isEmpty(PODS + "?fieldSelector=spec.nodeName%3D");
     }
 
     private void compareRequests(ControlPlanePair planes) throws IOException, InterruptedException {

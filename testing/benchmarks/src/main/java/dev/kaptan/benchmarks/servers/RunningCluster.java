@@ -6,6 +6,7 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +40,22 @@ final class RunningCluster implements AutoCloseable {
         this.server = server;
         this.endpoint = endpoint;
         this.kubeconfig = kubeconfig;
-        client = KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "benchmark");
+        client = open(kubeconfig);
+    }
+
+    /**
+     * Uses HTTP/1.1, because the JDK's client fails at kube-apiserver's limit of HTTP/2 streams.
+     */
+    private static KubernetesClient open(Path kubeconfig) {
+        try (var configured =
+                KubernetesClientFactory.open(new Credentials.Kubeconfig(kubeconfig), "benchmark")) {
+            var config = configured.getConfiguration();
+            config.setHttp2Disable(true);
+            return new KubernetesClientBuilder()
+                    .withConfig(config)
+                    .withKubernetesSerialization(configured.getKubernetesSerialization())
+                    .build();
+        }
     }
 
     ServerUnderTest server() {
