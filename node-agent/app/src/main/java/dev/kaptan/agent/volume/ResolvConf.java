@@ -49,12 +49,26 @@ record ResolvConf(List<String> nameservers, List<String> searches, List<String> 
             return new ResolvConf(List.of(), List.of(), List.of());
         }
         var node = parse(hostFile);
+        if (ofNode
+                && !PodAccessors.usesHostNetwork(pod)
+                && !cluster.servers().isEmpty()
+                && node.isOnLoopback()) {
+            // A Pod has its own loopback. The cluster's server forwards to the node's.
+            return new ResolvConf(cluster.servers(), node.searches, node.options);
+        }
         return ofNode
                 ? node
                 : new ResolvConf(
                         cluster.servers(),
                         union(cluster.searches(pod.getMetadata().getNamespace()), node.searches),
                         List.of("ndots:5"));
+    }
+
+    /** Returns whether all servers are local stubs, as those of Docker and systemd-resolved are. */
+    private boolean isOnLoopback() {
+        return !nameservers.isEmpty()
+                && nameservers.stream()
+                        .allMatch(server -> server.startsWith("127.") || server.equals("::1"));
     }
 
     private static ResolvConf parse(String text) {

@@ -53,4 +53,18 @@ class EtcFilesTest {
         assertThat(ResolvConf.of(pod, HOST, NO_DNS).text())
                 .isEqualTo("nameserver 9.9.9.9\noptions ndots:5\n");
     }
+
+    @Test
+    void aPodOfItsOwnNetworkIsNotGivenTheNodesLoopbackServer() {
+        var cluster = new ClusterDnsSettings(List.of("10.96.0.10"), "cluster.local");
+        var stub = "search corp\nnameserver 127.0.0.53\n";
+        var pod = pod("Always", container("a"));
+        pod.getSpec().setDnsPolicy("Default");
+
+        assertThat(ResolvConf.of(pod, stub, cluster).text())
+                .isEqualTo("search corp\nnameserver 10.96.0.10\n");
+        assertThat(ResolvConf.of(pod, HOST, cluster).nameservers()).containsExactly("1.1.1.1");
+        pod.getSpec().setHostNetwork(true);
+        assertThat(ResolvConf.of(pod, stub, cluster).text()).isEqualTo(stub);
+    }
 }
