@@ -4,6 +4,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.kaptan.cli.cluster.InMemoryCluster;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.ExternalCommand;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

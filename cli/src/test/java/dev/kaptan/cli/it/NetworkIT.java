@@ -5,6 +5,7 @@ import static dev.kaptan.cli.it.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

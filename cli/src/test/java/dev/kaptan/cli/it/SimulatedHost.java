@@ -1,5 +1,7 @@
 package dev.kaptan.cli.it;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.testing.ExternalCommand;
+
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import org.assertj.core.api.InstanceOfAssertFactories;

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.it;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.Polling;
 
 import java.io.IOException;

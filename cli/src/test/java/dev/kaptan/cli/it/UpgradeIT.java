@@ -3,6 +3,7 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.kaptan.cli.it;
+package dev.kaptan.testing;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -32,23 +32,23 @@ public record ExternalCommand(
         }
     }
 
-    static ExternalCommand of(String... args) {
+    public static ExternalCommand of(String... args) {
         return new ExternalCommand(List.of(args), Map.of(), Path.of(""), "");
     }
 
-    ExternalCommand with(Map<String, String> more) {
+    public ExternalCommand with(Map<String, String> more) {
         return new ExternalCommand(args, more, directory, input);
     }
 
-    ExternalCommand in(Path folder) {
+    public ExternalCommand in(Path folder) {
         return new ExternalCommand(args, environment, folder, input);
     }
 
-    ExternalCommand withInput(String text) {
+    public ExternalCommand withInput(String text) {
         return new ExternalCommand(args, environment, directory, text);
     }
 
-    Result run(Duration timeout) {
+    public Result run(Duration timeout) {
         var builder = new ProcessBuilder(args).directory(directory.toAbsolutePath().toFile());
         builder.environment().putAll(environment);
         try {
@@ -89,7 +89,7 @@ public record ExternalCommand(
     }
 
     /** Starts the command in the background. */
-    BackgroundProcess start() {
+    public BackgroundProcess start() {
         var builder = new ProcessBuilder(args).directory(directory.toAbsolutePath().toFile());
         builder.redirectErrorStream(true).environment().putAll(environment);
         try {
@@ -121,13 +121,13 @@ public record ExternalCommand(
         }
 
         /** Returns the output so far. */
-        String output() {
+        public String output() {
             return output.toString();
         }
 
         public void awaitOutput(String text, Duration timeout) {
-            TestCluster.eventually(
-                    "output of " + text, timeout, output::toString, all -> all.contains(text));
+            Polling.await("output of " + text, timeout)
+                    .until(output::toString, all -> all.contains(text));
         }
 
         @Override
