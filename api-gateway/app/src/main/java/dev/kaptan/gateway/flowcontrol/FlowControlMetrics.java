@@ -70,6 +70,15 @@ public final class FlowControlMetrics {
     /** Publishes the nominal seats of all priority levels if the rules have changed. */
     void publishLimits(FlowControlRules rules, FlowControlGate gate) {
         if (rules != published) {
+            register(rules, gate);
+        }
+    }
+
+    /**
+     * Concurrent calls would register a level's gauge twice, which Micrometer logs as a warning.
+     */
+    private synchronized void register(FlowControlRules rules, FlowControlGate gate) {
+        if (rules != published) {
             published = rules;
             nominalSeats.register(
                     rules.levels().stream()

@@ -49,7 +49,7 @@ public final class JettyServerSetup {
             @Nullable String bridgeAddress,
             GracefulShutdown shutdown) {
         var connector = HttpsConnectorFactory.create(server, tls, listen);
-        if (bridgeAddress != null) {
+        if (bridgeAddress != null && !listen.address().isAnyLocalAddress()) {
             SecondaryAddressListener.add(connector, bridgeAddress);
         }
         shutdown.setConnector(connector);

@@ -4,9 +4,11 @@ import dev.kaptan.agent.api.ApiPersistentVolumeReader;
 import dev.kaptan.agent.api.CertificateApiClient;
 import dev.kaptan.agent.api.InformerConfigMapAndSecretWatcher;
 import dev.kaptan.agent.api.TokenRequestClient;
+import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.metrics.VolumeMountMetrics;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.LocalImageSource;
 import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
@@ -23,6 +25,9 @@ import dev.kaptan.agent.volume.RecursiveReadOnlyResolver;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.PodHost;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.runtime.embedded.LocalImageImporter;
 import dev.kaptan.service.Cleanups;
 
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -59,6 +64,7 @@ final class PodHostParts {
                         base.configSource,
                         pulledImages,
                         new ImagePullRecords(base.runtime, properties.pullRecords()),
+                        localImages(properties, base.runtime, cleanups),
                         clock);
         var pressure = context.settings().eviction().pressure();
         imageVolumes =
@@ -142,5 +148,17 @@ final class PodHostParts {
                         new Quantity(Long.toString(millis), "m"),
                         "memory",
                         new Quantity(Long.toString(HostMemory.bytes() / sharers))));
+    }
+
+    private static LocalImageSource localImages(
+            AgentProperties properties, ContainerRuntime runtime, Cleanups cleanups) {
+        var source = properties.imageSource();
+        var engine = properties.engineDir();
+        if (source == null || engine == null) {
+            return LocalImageSource.NONE;
+        }
+        var docker = new OuterEngine(source);
+        cleanups.add(docker);
+        return new LocalImageImporter(docker, runtime, engine)::sync;
     }
 }

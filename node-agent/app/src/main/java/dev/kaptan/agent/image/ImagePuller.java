@@ -25,6 +25,7 @@ public final class ImagePuller {
     private final ImagePullKeyring secrets;
     private final PulledImageTracker pulled;
     private final ImagePullRecords records;
+    private final LocalImageSource localImages;
     private final InstantSource clock;
 
     public ImagePuller(
@@ -32,7 +33,9 @@ public final class ImagePuller {
             ConfigMapAndSecretSource configSource,
             PulledImageTracker pulled,
             ImagePullRecords records,
+            LocalImageSource localImages,
             InstantSource clock) {
+        this.localImages = localImages;
         this.pulled = pulled;
         this.records = records;
         this.runtime = runtime;
@@ -63,6 +66,7 @@ public final class ImagePuller {
         var name = new ImageName(reference);
         name.requireValid();
         var policy = policy(pullPolicy, name);
+        var note = policy.equals("Always") ? "" : syncLocalImage(name, events);
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
             events.accept(
@@ -73,10 +77,33 @@ public final class ImagePuller {
         if (policy.equals("Never")) {
             throw ImagePullException.of(
                     "ErrImageNeverPull",
-                    "Container image \"%s\" is not present with pull policy of Never"
-                            .formatted(name.text()));
+                    "Container image \"%s\" is not present with pull policy of Never%s"
+                            .formatted(name.text(), note));
         }
-        return pull(pod, name, events);
+        try {
+            return pull(pod, name, events);
+        } catch (ImagePullException failure) {
+            throw note.isEmpty()
+                    ? failure
+                    : ImagePullException.of(failure.reason(), failure.getMessage() + note);
+        }
+    }
+
+    /** Returns a suffix for the message of a failed pull; empty if there is nothing to add. */
+    private String syncLocalImage(ImageName name, BiConsumer<String, String> events) {
+        try {
+            var problem =
+                    localImages.sync(
+                            name.text(),
+                            () ->
+                                    events.accept(
+                                            "Pulling",
+                                            "Copying image \"%s\" from Docker"
+                                                    .formatted(name.text())));
+            return problem == null ? "" : "; " + problem;
+        } catch (ContainerRuntimeException failure) {
+            throw ImagePullException.of(PULL_FAILED, String.valueOf(failure.getMessage()));
+        }
     }
 
     private static String policy(@Nullable String policy, ImageName name) {

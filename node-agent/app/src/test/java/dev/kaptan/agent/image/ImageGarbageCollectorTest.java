@@ -60,6 +60,7 @@ class ImageGarbageCollectorTest {
                         new EmptyConfigSource(),
                         pulled,
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
+                        LocalImageSource.NONE,
                         () -> now);
         var container = TestPods.container("app");
         container.setImage(reference);

@@ -82,7 +82,13 @@ class PrivateImagesTest {
         var pulled = new PulledImageTracker(directory.resolve("pulled-images"));
         var records = new ImagePullRecords(runtime, directory);
         var image =
-                new ImagePuller(runtime, secrets, pulled, records, InstantSource.system())
+                new ImagePuller(
+                                runtime,
+                                secrets,
+                                pulled,
+                                records,
+                                LocalImageSource.NONE,
+                                InstantSource.system())
                         .ensure(
                                 FakeSecrets.podWith(names),
                                 reference,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.LocalImageSource;
 import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.EmptyConfigSource;
@@ -54,6 +55,7 @@ class ImageVolumeStoreTest {
                         new EmptyConfigSource(),
                         new PulledImageTracker(directory.resolve("pulled-images")),
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
+                        LocalImageSource.NONE,
                         InstantSource.system());
         images =
                 new ImageVolumeStore(

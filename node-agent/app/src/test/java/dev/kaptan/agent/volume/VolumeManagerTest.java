@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.kaptan.agent.csi.CsiNodeFixture;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
+import dev.kaptan.agent.image.LocalImageSource;
 import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
@@ -106,6 +107,7 @@ class VolumeManagerTest {
                         configSource,
                         pulled,
                         new ImagePullRecords(runtime, data.resolve("image-pulls")),
+                        LocalImageSource.NONE,
                         clock),
                 directories,
                 data.resolve("images"),

@@ -23,7 +23,7 @@ final class DnsConfigWatcher {
 
     private static final String NAMESPACE = "kube-system";
     private static final String NAME = "kube-dns";
-    private static final Name HOST = DnsRecords.name("host.kaptan.internal");
+    static final Name HOST = DnsRecords.name("host.kaptan.internal");
 
     /** How long after the start queries wait for the ConfigMap. Then the defaults apply. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(10);

@@ -7,6 +7,8 @@ import dev.kaptan.service.RetryingSocketBinder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.hosts.HostsFileParser;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -61,7 +63,12 @@ public final class NodeDnsServer implements AutoCloseable {
         var responses = new ClusterResponseCache();
         var services = new InformerServiceLookup(informers, clusterWide, responses::clear);
         var zone = new ClusterZone(settings.domain(), services);
-        var host = InetAddress.ofLiteral(settings.bridgeAddress());
+        // In a node container, the hosts file has the address of the developer's machine.
+        var host =
+                new HostsFileParser(settings.resolvConf().resolveSibling("hosts"))
+                        .getAddressForHost(DnsConfigWatcher.HOST, Type.A)
+                        .filter(address -> !address.isLoopbackAddress())
+                        .orElse(InetAddress.ofLiteral(settings.bridgeAddress()));
         var watcher = new DnsConfigWatcher(informers, zone.domain(), host, warnings);
         var forwarder = new ForwardingResolver(watcher::config, settings.resolvConf());
         var upstream =

@@ -7,10 +7,12 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.http.EngineAddress;
 import dev.kaptan.runtime.http.EngineHttpClient;
 import dev.kaptan.runtime.http.EngineResponse;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -26,14 +28,16 @@ record DockerEngineClient(DockerClient commands, EngineHttpClient http, ObjectMa
     private static final int NEWEST_API = 51;
 
     static DockerEngineClient at(DockerSettings settings, ScheduledExecutorService watchdog) {
-        var http =
-                new EngineHttpClient(
-                        settings.engine(),
-                        settings.callTimeout(),
-                        settings.concurrentCalls(),
-                        watchdog,
-                        NEWEST_API);
-        DockerClientConfig config = new IsolatedDockerClientConfig(settings.engine());
+        return at(settings.engine(), settings.callTimeout(), settings.concurrentCalls(), watchdog);
+    }
+
+    static DockerEngineClient at(
+            EngineAddress engine,
+            Duration callTimeout,
+            int concurrentCalls,
+            ScheduledExecutorService watchdog) {
+        var http = new EngineHttpClient(engine, callTimeout, concurrentCalls, watchdog, NEWEST_API);
+        DockerClientConfig config = new IsolatedDockerClientConfig(engine);
         return new DockerEngineClient(
                 DockerClientImpl.getInstance(config, http),
                 http,

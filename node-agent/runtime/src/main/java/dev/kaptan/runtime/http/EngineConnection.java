@@ -5,7 +5,7 @@ import dev.kaptan.service.httpclient.Http1Response;
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +17,8 @@ import java.util.Map;
 /** A connection for one request. Closing it wakes blocked readers and writers. */
 final class EngineConnection implements AutoCloseable {
 
+    private static final int BUFFER_BYTES = 16 * 1024;
+
     private final SocketChannel channel;
     private final InputStream in;
     private final OutputStream out;
@@ -27,7 +29,7 @@ final class EngineConnection implements AutoCloseable {
         this.out = ChannelStreams.output(channel);
     }
 
-    /** Sends a complete request, with headers and body in one write. */
+    /** Sends a complete request. */
     void send(String method, String target, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         var head = new StringBuilder(256);
@@ -39,12 +41,12 @@ final class EngineConnection implements AutoCloseable {
         if (body != null || !method.equals("GET")) {
             head.append("Content-Length: ").append(body == null ? 0 : body.length).append("\r\n");
         }
-        var request = new ByteArrayOutputStream(512 + (body == null ? 0 : body.length));
-        request.writeBytes(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+        var request = new BufferedOutputStream(out, BUFFER_BYTES);
+        request.write(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
         if (body != null) {
-            request.writeBytes(body);
+            request.write(body);
         }
-        out.write(request.toByteArray());
+        request.flush();
     }
 
     Http1Response receive(String method) throws IOException {

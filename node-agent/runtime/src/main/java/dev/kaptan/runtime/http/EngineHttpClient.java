@@ -160,6 +160,12 @@ public final class EngineHttpClient implements DockerHttpClient {
         return open(method, target, headers, null, callTimeout.plus(extraTimeout));
     }
 
+    /** Posts a tar archive, and opens the streaming response. */
+    public EngineStream upload(String target, byte[] archive, Duration extraTimeout) {
+        var headers = Map.of("Content-Type", "application/x-tar");
+        return open("POST", target, headers, archive, callTimeout.plus(extraTimeout));
+    }
+
     /**
      * Sends an exec or attach request and upgrades the connection to Docker's raw stream protocol.
      */

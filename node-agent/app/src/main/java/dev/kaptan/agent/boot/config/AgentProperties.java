@@ -51,6 +51,8 @@ import java.util.Map;
  *     share an engine must share it. Defaults to {@code image-pulls} in {@code dataDir}
  * @param toolsDir directory where {@code kaptan up} unpacks {@code nft} and other programs that the
  *     host lacks
+ * @param imageSource Docker endpoint whose images are copied into the embedded engine when a Pod
+ *     needs them; requires {@code engineDir}
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -78,7 +80,8 @@ public record AgentProperties(
         @DefaultValue List<String> allowedUnsafeSysctls,
         @DefaultValue("true") boolean seccompDefault,
         @Nullable Path pullRecordsDir,
-        @Nullable Path toolsDir) {
+        @Nullable Path toolsDir,
+        @Nullable String imageSource) {
 
     private static final String UNIX = "unix://";
 
@@ -113,6 +116,10 @@ public record AgentProperties(
                 "container-runtime-endpoint",
                 containerRuntimeEndpoint == null || containerRuntimeEndpoint.startsWith(UNIX),
                 "the engine's socket, such as unix:///run/containerd/containerd.sock");
+        require(
+                "engine-dir",
+                imageSource == null || engineDir != null,
+                "the engine that gets the images of image-source");
         require("max-pods", maxPods > 0, "a positive number");
         require("nodes-on-engine", nodesOnEngine > 0, "a positive number");
         require(

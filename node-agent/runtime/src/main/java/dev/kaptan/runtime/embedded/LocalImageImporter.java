@@ -1,0 +1,225 @@
+package dev.kaptan.runtime.embedded;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.ContainerRuntimeException.Kind;
+import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.runtime.tar.TarReader;
+
+import org.apache.commons.io.input.TeeInputStream;
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Copies images from the Docker engine around a node container into the embedded engine.
+ *
+ * <p>The two engines may give one image different IDs. Each import therefore leaves a record, named
+ * after Docker's ID, that holds the embedded engine's. Thread-safe.
+ */
+public final class LocalImageImporter {
+
+    private static final String ARCHITECTURE =
+            GoArchitectures.architecture(System.getProperty("os.arch"));
+
+    /** How long the CRI may take to notice an import. */
+    private static final Duration VISIBLE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** One lock for each image reference, shared by the nodes of this process. */
+    private static final Map<String, ReentrantLock> IMPORTS = new ConcurrentHashMap<>();
+
+    private final OuterEngine docker;
+    private final ContainerRuntime runtime;
+    private final EngineDirectoryLayout files;
+    private final Path records;
+
+    /**
+     * @param runtime a client of the embedded engine
+     * @param directory the directory of that engine
+     */
+    public LocalImageImporter(OuterEngine docker, ContainerRuntime runtime, Path directory) {
+        this.docker = docker;
+        this.runtime = runtime;
+        this.files = new EngineDirectoryLayout(directory);
+        this.records = directory.resolve("imported");
+    }
+
+    /**
+     * Makes a tag name the same image as in Docker, if Docker has that tag.
+     *
+     * @param onImport runs before an image is copied
+     * @return why an image that Docker may have was not used, or null
+     * @throws ContainerRuntimeException if the copy fails
+     */
+    public @Nullable String sync(String reference, Runnable onImport) {
+        if (reference.contains("@")) {
+            return null; // Docker does not export the digests of an image
+        }
+        OuterEngine.LocalImage source;
+        try {
+            source = docker.image(reference);
+        } catch (ContainerRuntimeException e) {
+            return "Docker's images are unavailable: " + e.getMessage();
+        }
+        if (source == null) {
+            return null;
+        }
+        if (!source.architecture().equals(ARCHITECTURE)) {
+            return "Docker's image is for %s, and this node needs %2$s: build it with --platform linux/%2$s"
+                    .formatted(source.architecture(), ARCHITECTURE);
+        }
+        var lock = IMPORTS.computeIfAbsent(reference, any -> new ReentrantLock());
+        lock.lock();
+        try {
+            importIfChanged(reference, records.resolve(source.id().replace(':', '-')), onImport);
+            return null;
+        } catch (IOException e) {
+            throw failure(reference, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure(reference, "interrupted");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void importIfChanged(String reference, Path record, Runnable onImport)
+            throws IOException, InterruptedException {
+        if (Files.exists(record) && names(reference, Files.readString(record))) {
+            return;
+        }
+        onImport.run();
+        removeReplacedImages();
+        var id = copy(reference);
+        long deadline = System.nanoTime() + VISIBLE_TIMEOUT.toNanos();
+        while (!names(reference, id)) {
+            if (System.nanoTime() > deadline) {
+                throw failure(reference, "containerd does not list it");
+            }
+            Thread.sleep(20);
+        }
+        Files.createDirectories(records);
+        Files.writeString(record, id);
+    }
+
+    private boolean names(String reference, String id) {
+        var present = runtime.image(reference);
+        return present != null && present.id().equals(id);
+    }
+
+    /** Returns the ID that the CRI gives the image. */
+    private String copy(String reference) throws IOException, InterruptedException {
+        var log = Files.createTempFile("kaptan-import", ".log");
+        var ctr =
+                new ProcessBuilder(
+                                files.ctr().toString(),
+                                "-a",
+                                files.socket().toString(),
+                                "-n",
+                                "k8s.io",
+                                "images",
+                                "import",
+                                "-")
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(log.toFile())
+                        .start();
+        try {
+            String id = null;
+            IOException broken = null;
+            try (var archive = docker.save(reference);
+                    var toContainerd = ctr.getOutputStream()) {
+                id =
+                        configDigest(
+                                new BufferedInputStream(
+                                        new TeeInputStream(archive.in(), toContainerd), 1 << 16));
+            } catch (IOException e) {
+                broken = e; // if ctr has exited, it has the better reason
+            }
+            if (ctr.waitFor() != 0) {
+                throw failure(
+                        reference, Files.readString(log, StandardCharsets.ISO_8859_1).strip());
+            }
+            if (id == null) {
+                throw new IOException("the archive is incomplete", broken);
+            }
+            return id;
+        } finally {
+            ctr.destroy();
+            Files.delete(log);
+        }
+    }
+
+    /**
+     * Reads an archive to its end. Its manifest names {@code HEX.json} or {@code blobs/sha256/HEX}.
+     */
+    private static @Nullable String configDigest(InputStream archive) throws IOException {
+        String digest = null;
+        var entries = new TarReader(archive);
+        for (var entry = entries.next(); entry != null; entry = entries.next()) {
+            if (entry.name().equals("manifest.json")) {
+                var config =
+                        new ObjectMapper()
+                                .readTree(entries.content().readAllBytes())
+                                .path(0)
+                                .path("Config")
+                                .asText();
+                digest = "sha256:" + config.replaceAll(".*/|\\.json$", "");
+            }
+        }
+        try {
+            archive.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // ctr need not read the padding.
+        }
+        return digest;
+    }
+
+    /** Removes the images that earlier imports left without a tag, once no container uses them. */
+    private void removeReplacedImages() throws IOException {
+        if (!Files.exists(records)) {
+            return;
+        }
+        var inUse = runtime.imagesInUse();
+        try (var all = Files.list(records)) {
+            for (var record : all.toList()) {
+                removeIfReplaced(record, inUse);
+            }
+        }
+    }
+
+    private void removeIfReplaced(Path record, Set<String> inUse) {
+        try {
+            var id = Files.readString(record);
+            var image = id.isEmpty() ? null : runtime.image(id);
+            if (image != null && (!image.tags().isEmpty() || inUse.contains(id))) {
+                return;
+            }
+            if (image != null) {
+                runtime.removeImage(id);
+            }
+            Files.delete(record);
+        } catch (IOException | ContainerRuntimeException concurrentChange) {
+            // The next import tries again.
+        }
+    }
+
+    private static ContainerRuntimeException failure(String reference, String reason) {
+        return ContainerRuntimeException.of(
+                Kind.IMAGE_PULL,
+                "cannot copy the image %s from Docker: %s".formatted(reference, reason));
+    }
+}
