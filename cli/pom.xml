@@ -203,6 +203,12 @@
                 <resource>
                   <directory>src/main/dist</directory>
                 </resource>
+                <resource>
+                  <directory>..</directory>
+                  <includes>
+                    <include>Dockerfile</include>
+                  </includes>
+                </resource>
               </resources>
             </configuration>
           </execution>

@@ -1,4 +1,4 @@
-# One image contains all services; see cli/Dockerfile.
+# One image contains all services; see the Dockerfile.
 image:
   repository: kaptan
   tag: latest

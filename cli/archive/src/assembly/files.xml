@@ -18,6 +18,9 @@
   </fileSets>
   <files>
     <file>
+      <source>../../Dockerfile</source>
+    </file>
+    <file>
       <source>../../README.md</source>
     </file>
     <file>

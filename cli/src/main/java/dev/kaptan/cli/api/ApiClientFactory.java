@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 
 /** Creates Kubernetes API clients for the CLI commands. */
@@ -20,7 +22,19 @@ public final class ApiClientFactory {
     private ApiClientFactory() {}
 
     public static KubernetesClient client(Path kubeconfig) {
+        return client(kubeconfig, null);
+    }
+
+    /**
+     * Creates a client.
+     *
+     * @param server replaces the URL in the kubeconfig, unless it is null
+     */
+    public static KubernetesClient client(Path kubeconfig, @Nullable String server) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
+        if (server != null) {
+            config.setMasterUrl(server + "/");
+        }
         config.setRequestRetryBackoffLimit(0);
         // Allow for a slow TLS handshake. A stopped server still fails immediately.
         config.setConnectionTimeout(20_000);

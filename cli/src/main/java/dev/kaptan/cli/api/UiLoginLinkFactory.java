@@ -23,9 +23,18 @@ public final class UiLoginLinkFactory {
     }
 
     private static String create(KubernetesClient client) {
+        return create(client, client.getMasterUrl().toString());
+    }
+
+    /**
+     * Creates a link for the user of a client.
+     *
+     * @param server the URL at which a browser reaches the API server, with a trailing slash
+     */
+    public static String create(KubernetesClient client, String server) {
         // Put the code in the URL fragment, which browsers do not send, so that it is never
         // logged.
-        return client.getMasterUrl() + "ui/#code=" + code(client);
+        return server + "ui/#code=" + code(client);
     }
 
     private static String code(KubernetesClient client) {

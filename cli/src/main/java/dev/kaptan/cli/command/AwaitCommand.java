@@ -1,8 +1,10 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.api.ApiClientFactory;
+import dev.kaptan.cli.api.UiLoginLinkFactory;
 import dev.kaptan.cli.startup.StartupException;
 
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -28,6 +30,12 @@ public final class AwaitCommand implements Callable<Integer> {
     @Option(names = "--kubeconfig", required = true)
     private @Nullable Path kubeconfig;
 
+    @Option(names = "--server", description = "The API server's URL in this network")
+    private @Nullable String server;
+
+    @Option(names = "--login", description = "Print how to sign in at the URL in the kubeconfig")
+    private boolean login;
+
     @Option(names = "--nodes", defaultValue = "0")
     private int nodes;
 
@@ -40,7 +48,7 @@ public final class AwaitCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--kubeconfig is missing");
         }
         var deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        try (var client = ApiClientFactory.client(kubeconfig)) {
+        try (var client = ApiClientFactory.client(kubeconfig, server)) {
             while (!isReady(client)) {
                 if (System.nanoTime() > deadline) {
                     throw new StartupException(
@@ -49,8 +57,21 @@ public final class AwaitCommand implements Callable<Integer> {
                 }
                 Thread.sleep(POLL_INTERVAL);
             }
+            if (login) {
+                printLogin(client, Config.fromKubeconfig(kubeconfig.toFile()).getMasterUrl());
+            }
         }
         return 0;
+    }
+
+    private static void printLogin(KubernetesClient client, String url) {
+        System.out.printf(
+                """
+                Kaptan is up: the API is at %1$s
+                Sign in with this one-time link, which opens the web UI: %2$s
+                Then open Swagger UI: %1$sswagger-ui
+                """,
+                url, UiLoginLinkFactory.create(client, url));
     }
 
     private boolean isReady(KubernetesClient client) {

@@ -12,8 +12,11 @@ import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.manifests.ManifestReconciler;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.publish.PortPublisher;
 import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.network.route.PodNetworkMode;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,6 +38,7 @@ final class ClusterRunner implements AutoCloseable {
     private final ManifestsOptionHandler manifests;
     private final @Nullable ManifestReconciler reconciler;
     private @Nullable ClusterProcess process;
+    private @Nullable PortPublisher publisher;
     private boolean announced;
 
     ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
@@ -103,6 +107,7 @@ final class ClusterRunner implements AutoCloseable {
         if (reconciler != null) {
             reconciler.start();
         }
+        publishPorts(options);
         if (!announced) {
             announced = true;
             configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
@@ -120,12 +125,30 @@ final class ClusterRunner implements AutoCloseable {
         }
     }
 
+    /** Replaces the publisher, whose client does not outlive a restart of the services. */
+    private void publishPorts(ClusterOptions options) {
+        var engine = NodeContainerEnvironment.publishingEngine();
+        if (publisher != null) {
+            publisher.close();
+        }
+        if (engine != null) {
+            publisher =
+                    new PortPublisher(
+                            openAdminClient(),
+                            engine,
+                            !options.disabled().contains(BuiltInComponent.SERVICELB));
+        }
+    }
+
     private KubernetesClient openAdminClient() {
         return Objects.requireNonNull(process).openAdminClient();
     }
 
     @Override
     public void close() {
+        if (publisher != null) {
+            publisher.close();
+        }
         if (reconciler != null) {
             reconciler.close();
         }

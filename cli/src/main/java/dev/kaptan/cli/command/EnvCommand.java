@@ -24,6 +24,10 @@ final class EnvCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var cluster = selector.cluster();
+        if (cluster.outerEngine() != null) { // the store's port is not published
+            export("KUBECONFIG", cluster.require(cluster.layout().kubeconfig()));
+            return 0;
+        }
         cluster.require(cluster.layout().storeEndpoints());
         var store = new StoreEndpointsFile(cluster.directory()).read();
         export("KUBECONFIG", cluster.layout().kubeconfig());

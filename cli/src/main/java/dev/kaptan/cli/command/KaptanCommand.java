@@ -7,6 +7,7 @@ import dev.kaptan.cli.startup.InterruptNotice;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -14,7 +15,9 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -45,6 +48,7 @@ public final class KaptanCommand implements Runnable {
                     PauseCommand.class,
                     ResumeCommand.class,
                     LoadImageCommand.class,
+                    BuildImageCommand.class,
                     SnapshotCommand.class,
                     BackupCommand.class,
                     RestoreCommand.class,
@@ -66,9 +70,11 @@ public final class KaptanCommand implements Runnable {
                     RunClusterCommand.class,
                     RunStoreCommand.class,
                     RunNodeAgentCommand.class,
+                    RunAgentServiceCommand.class,
                     AotTrainingCommand.class,
                     CreateAotCacheCommand.class,
                     AwaitCommand.class,
+                    ServiceAddressCommand.class,
                     PkiCommand.class);
 
     private static final Set<String> NEED_ALL_COMMANDS = Set.of("help", "completion");
@@ -141,11 +147,25 @@ public final class KaptanCommand implements Runnable {
 
     private static int execute(ParseResult parsed) {
         if (parsed.hasSubcommand() && runsUntilStopped(parsed.subcommand())) {
-            return new RunLast().execute(parsed);
+            return dispatch(parsed);
         }
         try (var _ = InterruptNotice.open("run the command again to complete it")) {
-            return new RunLast().execute(parsed);
+            return dispatch(parsed);
         }
+    }
+
+    private static int dispatch(ParseResult parsed) {
+        OptionalInt forwarded;
+        try {
+            forwarded =
+                    parsed.hasSubcommand()
+                            ? new ContainerCommandForwarder(parsed).forward()
+                            : OptionalInt.empty();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            throw new ExecutionException(
+                    parsed.commandSpec().commandLine(), "the command failed", e);
+        }
+        return forwarded.orElseGet(() -> new RunLast().execute(parsed));
     }
 
     /** Returns whether a signal is the normal way to end the command. */

@@ -1,10 +1,11 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.container.ContainerCluster;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.output.TextTable;
+import dev.kaptan.runtime.ContainerRuntimeException;
 
 import picocli.CommandLine.Command;
 
@@ -26,7 +27,7 @@ final class ListCommand implements Callable<Integer> {
     private static final Pattern SERVER = Pattern.compile("(?m)^ *server: (.*)");
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var installation = Installation.current();
         var rows = new ArrayList<>(List.of(List.of("NAME", "STATE", "API", "KUBECONFIG")));
         for (var directory : installation.dataDirectories()) {
@@ -35,7 +36,7 @@ final class ListCommand implements Callable<Integer> {
                 rows.add(
                         List.of(
                                 String.valueOf(cluster.name()),
-                                state(cluster.state()),
+                                state(cluster),
                                 server(cluster),
                                 cluster.layout().kubeconfig().toString()));
             }
@@ -44,7 +45,16 @@ final class ListCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static String state(ClusterState state) {
+    private static String state(ClusterHandle cluster) throws IOException, InterruptedException {
+        var engine = cluster.outerEngine();
+        if (engine != null) {
+            try (var container = new ContainerCluster(cluster, engine)) {
+                return container.isRunning() ? "running" : "stopped";
+            } catch (ContainerRuntimeException engineIsDown) {
+                return "stopped";
+            }
+        }
+        var state = cluster.state();
         return state.role() == ClusterProcessRole.STORE
                 ? "store"
                 : state.phase().name().toLowerCase(Locale.ROOT);

@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
 import dev.kaptan.cli.cluster.LocalStoreMemberRemover;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
+import dev.kaptan.cli.container.ContainerCluster;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
@@ -48,8 +49,8 @@ public final class ResetCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Do not leave a shared control plane first; use it if the other nodes are"
-                            + " permanently gone")
+                    "Go on if the other control plane nodes, or the engine of the cluster's"
+                            + " container, are permanently gone")
     private boolean force;
 
     @Option(names = "--engine", hidden = true)
@@ -71,7 +72,12 @@ public final class ResetCommand implements Callable<Integer> {
             return 0;
         }
         try (var held = DataDirectory.open(dataDirectory)) {
-            removeFromHost(dataDirectory);
+            var outerEngine = cluster.outerEngine();
+            if (outerEngine == null) {
+                removeFromHost(dataDirectory);
+            } else {
+                removeContainer(cluster, outerEngine);
+            }
             removeFromUserKubeconfig(cluster);
             var kept = new DataDirectoryLayout(dataDirectory).delete(FileTrees::delete);
             System.out.println(
@@ -95,6 +101,24 @@ public final class ResetCommand implements Callable<Integer> {
             }
         } catch (IOException | IllegalArgumentException e) {
             System.err.println(ErrorMessageFormatter.of(e));
+        }
+    }
+
+    private void removeContainer(ClusterHandle cluster, String engine)
+            throws IOException, InterruptedException {
+        try (var container = new ContainerCluster(cluster, engine)) {
+            try {
+                container.remove();
+            } catch (ContainerRuntimeException e) {
+                if (!force) {
+                    throw new IOException(
+                            e.getMessage() + ". If that engine is gone, add --force", e);
+                }
+                System.err.println(
+                        "kaptan: the container, volume and network "
+                                + container.containerName()
+                                + " were not removed");
+            }
         }
     }
 

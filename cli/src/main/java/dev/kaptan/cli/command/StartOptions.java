@@ -1,6 +1,7 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -41,6 +43,12 @@ final class StartOptions {
 
     Map<ClusterSetting, String> settings() {
         return ConfigFlags.specifiedFlags(spec);
+    }
+
+    /** Initializes the data directory, and returns its saved options with the flags applied. */
+    ClusterConfig config() throws IOException {
+        return ConfigFlags.resolve(
+                spec, cluster().directory(), EnumSet.allOf(ClusterSetting.class));
     }
 
     /** Returns the flags for the cluster's JVM, which validates and saves them. */

@@ -1,12 +1,19 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.container.ContainerCluster;
+import dev.kaptan.cli.container.OuterEngineSelector;
+import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
 import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.lifecycle.ClusterState;
+import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.supervisor.SupervisorClient;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,12 +48,45 @@ final class UpCommand implements Callable<Integer> {
                     "this host is a node of another cluster: %s starts it, and %s leaves that cluster"
                             .formatted(cluster.command("join"), cluster.command("reset")));
         }
+        var outerEngine = new OuterEngineSelector(cluster).select(requestedEngine(cluster));
+        if (outerEngine != null) {
+            return upInContainer(cluster, outerEngine);
+        }
         var state = new ClusterLauncher(cluster, System.out).stateBeforeStart();
         if (state.isStopped()) {
             return options.start(ClusterProcessRole.CLUSTER, ready -> nextSteps(cluster, ready));
         }
         reportRunning(cluster, state);
         return 0;
+    }
+
+    private @Nullable String requestedEngine(ClusterHandle cluster) throws IOException {
+        var flag = options.settings().get(ClusterSetting.ENGINE);
+        if (flag != null) {
+            return flag.equals(ClusterConfig.NONE) ? null : flag;
+        }
+        // An existing cluster has chosen its place.
+        return cluster.exists()
+                ? null
+                : new ConfigFile(cluster.directory()).readAnyFormat().get(ClusterSetting.ENGINE);
+    }
+
+    private int upInContainer(ClusterHandle cluster, String engine)
+            throws IOException, InterruptedException {
+        try (var container = new ContainerCluster(cluster, engine)) {
+            int code = container.up(options.config(), options.settings().keySet());
+            if (code == 0 && options.isForeground()) {
+                var stop = new StopSignal();
+                stop.installShutdownHook();
+                try {
+                    stop.await();
+                    return container.down();
+                } finally {
+                    stop.markStopped();
+                }
+            }
+            return code;
+        }
     }
 
     private void reportRunning(ClusterHandle cluster, ClusterState state)

@@ -1,10 +1,9 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.cli.install.Installation;
 
 import picocli.CommandLine.Command;
-
-import java.util.Objects;
 
 /** Prints the version of Kaptan and of the Kubernetes API that it serves. */
 @Command(
@@ -15,10 +14,7 @@ final class VersionCommand implements Runnable {
 
     @Override
     public void run() {
-        var version =
-                Objects.requireNonNullElse(
-                        VersionCommand.class.getPackage().getImplementationVersion(),
-                        "(unpackaged)");
+        var version = Installation.version();
         System.out.println(
                 "Kaptan " + version + ", Kubernetes API " + KubernetesRelease.DEFAULT.gitVersion());
     }

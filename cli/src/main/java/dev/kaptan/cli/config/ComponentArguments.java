@@ -8,6 +8,7 @@ import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -15,6 +16,7 @@ import dev.kaptan.state.client.StoreEndpoints;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -180,9 +182,14 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
         return arguments;
     }
 
-    /** Returns loopback, or all interfaces if the cluster has an advertise address. */
+    /**
+     * Returns loopback, or all interfaces if the cluster has an advertise address or its container
+     * publishes the port.
+     */
     private String listenHost() {
-        return options.advertiseAddress() == null ? LOOPBACK : "0.0.0.0";
+        return options.advertiseAddress() == null && !NodeContainerEnvironment.isPresent()
+                ? LOOPBACK
+                : "0.0.0.0";
     }
 
     private String[] gatewayBase() {
@@ -223,8 +230,13 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
 
     public String[] controllers() {
         var arguments = new ArrayList<>(List.of(controllersBase()));
-        if (!options.disabled().isEmpty()) {
-            var keys = options.disabled().stream().sorted().map(BuiltInComponent::key).toList();
+        var disabled = EnumSet.noneOf(BuiltInComponent.class);
+        disabled.addAll(options.disabled());
+        if (NodeContainerEnvironment.publishingEngine() != null) {
+            disabled.add(BuiltInComponent.SERVICELB); // the port publisher takes its place
+        }
+        if (!disabled.isEmpty()) {
+            var keys = disabled.stream().sorted().map(BuiltInComponent::key).toList();
             arguments.add(property("kaptan.controller.disable", String.join(",", keys)));
         }
         return arguments.toArray(String[]::new);
@@ -274,6 +286,10 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
                             "kaptan.agent.tools-dir",
                             EngineSelector.tools(options.dataDirectory())));
         }
+        var outerEngine = NodeContainerEnvironment.outerEngine();
+        if (outerEngine != null && options.engine() instanceof NodeEngine.Embedded) {
+            arguments.add(property("kaptan.agent.image-source", outerEngine));
+        }
         if (index == 0 && !(options.engine() instanceof NodeEngine.Simulated)) {
             arguments.addAll(serviceProxy());
         }
@@ -298,7 +314,8 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
                         options.advertiseAddress() != null),
                 property(
                         "kaptan.agent.service-proxy.allow-external-traffic",
-                        options.allowExternalTraffic()),
+                        options.allowExternalTraffic()
+                                || NodeContainerEnvironment.publishingEngine() != null),
                 property(
                         "kaptan.agent.service-proxy.nodes", String.join(",", options.nodeNames())));
     }

@@ -63,7 +63,7 @@ public final class ConfigFlags implements IModelTransformer {
         if (!setting.suggestions().isEmpty()) {
             option.completionCandidates(setting.suggestions());
         }
-        if (setting == ClusterSetting.DISABLE) {
+        if (setting == ClusterSetting.DISABLE || setting == ClusterSetting.MOUNT) {
             option.type(String[].class); // the flag can be repeated, as in k3s
         }
         return setting == ClusterSetting.ALLOW_EXTERNAL_TRAFFIC

@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The options of a cluster.
@@ -86,5 +88,11 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     public @Nullable Path path(ClusterSetting setting) {
         var value = get(setting);
         return value == null ? null : Path.of(value);
+    }
+
+    /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */
+    public List<Path> mounts() {
+        var value = get(ClusterSetting.MOUNT);
+        return value == null ? List.of() : Stream.of(value.split(",")).map(Path::of).toList();
     }
 }

@@ -18,7 +18,8 @@ import java.util.function.UnaryOperator;
  * ClusterConfig}.
  *
  * @param name the value of {@code --name}
- * @param engine {@link #SIMULATED}, {@link #EMBEDDED} or the address of the Docker engine last used
+ * @param engine {@link #SIMULATED}, {@link #EMBEDDED}, the address of the Docker engine last used,
+ *     or {@code container+} and the address of the engine that runs the cluster's container
  * @param serviceCidr the Service IP range
  * @param storeMembers the store's member count
  * @param storeBasePort the API port from which the members' peer ports were derived
@@ -32,6 +33,10 @@ public record ClusterMetadata(
 
     public static final String SIMULATED = "simulated";
     public static final String EMBEDDED = "embedded";
+
+    public static final String CONTAINER = "container";
+
+    private static final String IN_CONTAINER = CONTAINER + "+";
 
     static final String NAME = "metadata.yaml";
 
@@ -108,7 +113,18 @@ public record ClusterMetadata(
      * Returns the address of the Docker engine last used; null if the last engine was not Docker.
      */
     public @Nullable String dockerHost() {
-        return isSimulated() || EMBEDDED.equals(engine) ? null : engine;
+        return isSimulated() || EMBEDDED.equals(engine) || outerEngine() != null ? null : engine;
+    }
+
+    /** Returns the address of the engine that runs the cluster's container; null if it has none. */
+    public @Nullable String outerEngine() {
+        return engine != null && engine.startsWith(IN_CONTAINER)
+                ? engine.substring(IN_CONTAINER.length())
+                : null;
+    }
+
+    public ClusterMetadata withOuterEngine(String address) {
+        return withEngine(IN_CONTAINER + address);
     }
 
     public ClusterMetadata withName(String name) {

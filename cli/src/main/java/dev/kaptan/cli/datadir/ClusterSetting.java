@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An option of {@code kaptan up} that is saved in the data directory. */
 public enum ClusterSetting {
@@ -19,7 +21,8 @@ public enum ClusterSetting {
             KubernetesRelease.DEFAULT.toString(),
             "Kubernetes release whose API is served: "
                     + String.join(", ", KubernetesRelease.versions())),
-    ENGINE(null, "docker, embedded, simulated or the address of a Docker engine"),
+    ENGINE(null, "docker, embedded, container, simulated or the address of a Docker engine"),
+    MOUNT(null, "Directories to share with a cluster in a container, for hostPath volumes"),
     MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
     APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
     ALLOW_EXTERNAL_TRAFFIC(null, "If true, other hosts can reach node ports, Pods and Services"),
@@ -63,6 +66,7 @@ public enum ClusterSetting {
             case POD_NETWORK -> "MODE";
             case DISABLE -> "NAMES";
             case MANIFESTS -> "DIR";
+            case MOUNT -> "DIRS";
             case ETCD_SERVERS -> "URLS";
             case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
             case LOGGING_FORMAT -> "FORMAT";
@@ -73,7 +77,7 @@ public enum ClusterSetting {
     public List<String> suggestions() {
         return switch (this) {
             case KUBERNETES_VERSION -> KubernetesRelease.versions();
-            case ENGINE -> List.of("docker", "embedded", "simulated");
+            case ENGINE -> List.of("docker", "embedded", "container", "simulated");
             case POD_NETWORK -> List.of("auto", "routes", "vxlan");
             case DISABLE -> BuiltInComponent.keys();
             case LOGGING_FORMAT -> List.of("text", "json");
@@ -101,6 +105,12 @@ public enum ClusterSetting {
         switch (this) {
             case MANIFESTS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
                 return base.toAbsolutePath().resolve(value).normalize().toString();
+            }
+            case MOUNT -> {
+                require(value, "[^,]+(,[^,]+)*", "directories separated by commas");
+                return Stream.of(value.split(","))
+                        .map(each -> MANIFESTS.normalize(each, base))
+                        .collect(Collectors.joining(","));
             }
             case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
             case LOGGING_FORMAT -> require(value, "text|json", "text or json");

@@ -61,6 +61,11 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve(ConfigFile.NAME);
     }
 
+    /** Returns the file that marks the directory as Kaptan's. */
+    public Path marker() {
+        return directory.resolve(DataDirectoryMarker.MARKER);
+    }
+
     /** Returns the administrator's kubeconfig. */
     public Path kubeconfig() {
         return directory.resolve("kubeconfig");
@@ -89,6 +94,19 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns the audit webhook configuration, which an administrator provides. */
     public Path auditWebhook() {
         return directory.resolve("audit-webhook.yaml");
+    }
+
+    /**
+     * Returns the files in this directory that Kaptan did not create, such as an administrator's
+     * configuration files and the certificates that they name.
+     */
+    public List<Path> userFiles() throws IOException {
+        var own = files();
+        return children(directory).stream()
+                .filter(name -> !own.contains(name) && !name.equals(DataDirectoryMarker.MARKER))
+                .map(directory::resolve)
+                .filter(Files::isRegularFile)
+                .toList();
     }
 
     /** Returns the directory with one subdirectory per node. */

@@ -1,10 +1,13 @@
 package dev.kaptan.cli.doctor;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.engine.DockerEndpointFinder;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.platform.DoctorReportPrinter;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.platform.UserDirectories;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,11 +44,18 @@ public record DoctorChecks(
 
     private void checkEngine() {
         var platform = Platform.current();
-        var dockerHost = environment.getOrDefault("DOCKER_HOST", "");
+        var dockerHost =
+                cluster.isSimulated()
+                        ? null
+                        : new DockerEndpointFinder(
+                                        environment, UserDirectories.home(), DOCKER_SOCKET)
+                                .find();
         if (cluster.isSimulated()) {
             diagnosis.ok("the containers of this cluster are simulated: it needs no engine");
-        } else if (!dockerHost.isEmpty()) {
-            diagnosis.note("DOCKER_HOST is set: Pods run on " + dockerHost);
+        } else if (NodeContainerEnvironment.isPresent()) {
+            diagnosis.ok("the cluster runs in a container, with its embedded engine");
+        } else if (dockerHost != null) {
+            diagnosis.note("DOCKER_HOST or the Docker context selects the engine at " + dockerHost);
         } else if (EngineSelector.acceptsConnections(DOCKER_SOCKET)) {
             diagnosis.ok("Docker engine at " + DOCKER_SOCKET);
         } else if (Files.exists(DOCKER_SOCKET) && !Files.isWritable(DOCKER_SOCKET)) {

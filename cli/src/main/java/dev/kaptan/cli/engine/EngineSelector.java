@@ -5,6 +5,7 @@ import static dev.kaptan.cli.datadir.ClusterMetadata.SIMULATED;
 
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -29,7 +30,8 @@ import java.util.function.Function;
  *
  * @param requested {@code docker}, {@code embedded}, {@code simulated} or the address of a Docker
  *     engine; null if none was requested
- * @param dockerHost the value of {@code DOCKER_HOST}; null if unset
+ * @param dockerHost the engine of {@code DOCKER_HOST} or of the Docker context; null for the
+ *     default
  * @param dockerSocket the socket of the host's Docker engine
  * @param root whether this process has the privileges to run the embedded engine
  * @param podRange returns the cluster's Pod CIDR, given the embedded engine's directory
@@ -72,12 +74,18 @@ public record EngineSelector(
         var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring(UNIX.length()));
         return new EngineSelector(
                         dataDirectory,
-                        requested,
-                        System.getenv("DOCKER_HOST"),
+                        inNodeContainer(requested),
+                        DockerEndpointFinder.current().find(),
                         socket,
                         root,
                         podRange)
                 .choose();
+    }
+
+    /** Inside a node container, the Docker socket belongs to the engine that runs the container. */
+    private static @Nullable String inNodeContainer(@Nullable String requested) {
+        boolean unspecified = requested == null || requested.equals(ClusterMetadata.CONTAINER);
+        return unspecified && NodeContainerEnvironment.isPresent() ? EMBEDDED : requested;
     }
 
     /**
@@ -155,8 +163,8 @@ public record EngineSelector(
     private NodeEngine dockerAt(String address) {
         if (!address.contains("://")) {
             throw new IllegalArgumentException(
-                    "--engine must be docker, embedded, simulated or an address such as"
-                            + " unix:///var/run/docker.sock, not "
+                    "--engine must be docker, embedded, container (only for kaptan up), simulated"
+                            + " or an address such as unix:///var/run/docker.sock, not "
                             + address);
         }
         var engine = new NodeEngine.Docker(address);

@@ -23,7 +23,7 @@ public sealed interface NodeEngine {
      */
     record Docker(String host) implements NodeEngine {
 
-        static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
+        public static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
         static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
 
         /** Returns whether this is the default socket and no engine is listening on it. */

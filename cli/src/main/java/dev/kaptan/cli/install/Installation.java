@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A Kaptan installation: a release archive or a built checkout. The start script describes it
@@ -30,6 +31,12 @@ public record Installation(Path home, @Nullable Path checkout) {
         return new Installation(
                 Path.of(System.getProperty("kaptan.home", "")).toAbsolutePath(),
                 checkout.isEmpty() ? null : Path.of(checkout));
+    }
+
+    /** Returns the release, such as {@code 0.1.0}. */
+    public static String version() {
+        return Objects.requireNonNullElse(
+                Installation.class.getPackage().getImplementationVersion(), "unpackaged");
     }
 
     public Path lib() {

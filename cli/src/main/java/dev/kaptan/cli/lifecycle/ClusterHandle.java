@@ -5,6 +5,7 @@ import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.platform.BootService;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.platform.ShellQuoting;
 import dev.kaptan.cli.supervisor.PauseMarker;
@@ -33,6 +34,10 @@ public record ClusterHandle(Installation installation, Path directory) {
 
     /** Returns the command line that a user would type to run a subcommand on this cluster. */
     public String command(String command) {
+        var onHost = NodeContainerEnvironment.hostCommand();
+        if (onHost != null) {
+            return onHost.replace("%s", command);
+        }
         var name = name();
         var selector =
                 name == null
@@ -63,6 +68,11 @@ public record ClusterHandle(Installation installation, Path directory) {
     /** Returns the address of the cluster's Docker engine, or null if it does not use Docker. */
     public @Nullable String dockerHost() {
         return ClusterMetadata.read(directory).dockerHost();
+    }
+
+    /** Returns the address of the engine that runs the cluster's container; null if it has none. */
+    public @Nullable String outerEngine() {
+        return ClusterMetadata.read(directory).outerEngine();
     }
 
     public ClusterState state() {

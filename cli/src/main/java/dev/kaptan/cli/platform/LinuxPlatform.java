@@ -1,5 +1,7 @@
 package dev.kaptan.cli.platform;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,5 +148,14 @@ final class LinuxPlatform extends PosixPlatform {
         return Files.isReadable(file)
                 ? String.join("\n", Files.readAllLines(file, StandardCharsets.ISO_8859_1))
                 : "";
+    }
+
+    @Override
+    public @Nullable String kernelHostName() {
+        try {
+            return Files.readAllLines(proc.resolve("sys/kernel/hostname")).getFirst();
+        } catch (IOException e) {
+            return null;
+        }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.platform;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +18,11 @@ public interface Platform {
 
     /** Returns whether this host's kernel can run Linux containers and nftables rules. */
     boolean isContainerHost();
+
+    /** Returns the host name as a Linux kernel reports it; null on other systems. */
+    default @Nullable String kernelHostName() {
+        return null;
+    }
 
     /** Whether this process runs as the superuser. */
     default boolean isRoot() {

@@ -84,7 +84,7 @@ class EngineSelectorTest {
         assertThat(choose("docker", null, true)).isEqualTo(docker());
         assertThat(choose("embedded", "tcp://h:1", true)).isInstanceOf(NodeEngine.Embedded.class);
         assertThatThrownBy(() -> choose("podman", null, true))
-                .hasMessageContaining("--engine must be docker, embedded, simulated or an address");
+                .hasMessageContaining("--engine must be docker, embedded, container");
     }
 
     /** For example, because its binaries could not be downloaded. */

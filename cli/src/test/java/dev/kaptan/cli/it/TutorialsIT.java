@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.cli.cluster.FreePorts;
+import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +60,8 @@ class TutorialsIT {
     void gettingStarted() throws IOException {
         assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
 
-        assertThat(follow("getting-started.md")).contains("Hello from hello-", "/ui");
+        assertThat(follow("getting-started.md"))
+                .contains("Hello from the guestbook", "/ui", "Ada was here");
         assertThat(home.resolve("data/kaptan/default")).doesNotExist();
         assertThat(Files.readString(home.resolve("kubeconfig"))).doesNotContain("kaptan");
     }
@@ -76,13 +78,16 @@ class TutorialsIT {
     }
 
     private String follow(String tutorial) throws IOException {
+        return run(scriptOf(tutorial));
+    }
+
+    static String scriptOf(String tutorial) throws IOException {
         var page = Files.readString(TestCluster.ROOT.resolve("docs/tutorials").resolve(tutorial));
-        return run(
-                BLOCK.matcher(page)
-                        .results()
-                        .filter(block -> block.group(1) == null)
-                        .map(block -> block.group(2))
-                        .collect(Collectors.joining()));
+        return BLOCK.matcher(page)
+                .results()
+                .filter(block -> block.group(1) == null)
+                .map(block -> block.group(2))
+                .collect(Collectors.joining());
     }
 
     private String run(String script) {

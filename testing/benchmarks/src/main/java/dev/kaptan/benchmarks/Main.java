@@ -25,6 +25,7 @@ import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
+import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
 import dev.kaptan.benchmarks.testing.ExplorationBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
@@ -45,6 +46,7 @@ import picocli.CommandLine.ScopeType;
             KubernetesComparisonBenchmark.class,
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
+            NodeContainerBenchmark.class,
             DeploymentSchedulingBenchmark.class,
             NamespaceListBenchmark.class,
             ApiThroughputBenchmark.class,

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Builds the JVM command that runs the state service with the same options and AOT class cache as
@@ -20,6 +19,7 @@ import java.util.regex.Pattern;
  */
 record ImageJvmCommand(Path lib, String options, boolean classCache) {
 
+    private static final String IMAGE_OPTIONS = "@cli/src/main/dist/image/service-jvm.options";
     private static final String STATE_SERVICE = "dev.kaptan.state.StateApplication";
 
     /** Returns the command that starts the service, without the service's own arguments. */
@@ -50,10 +50,10 @@ record ImageJvmCommand(Path lib, String options, boolean classCache) {
         LocalCommandRunner.run(args);
     }
 
-    private List<String> java() throws IOException {
+    private List<String> java() {
         var args = new ArrayList<String>();
         args.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        args.addAll(List.of((options.isEmpty() ? imageOptions() : options).split(" ", -1)));
+        args.addAll(List.of((options.isEmpty() ? IMAGE_OPTIONS : options).split(" ", -1)));
         return args;
     }
 
@@ -73,15 +73,5 @@ record ImageJvmCommand(Path lib, String options, boolean classCache) {
 
     private static FileTime modified(Path file) throws IOException {
         return Files.getLastModifiedTime(file);
-    }
-
-    private static String imageOptions() throws IOException {
-        var options =
-                Pattern.compile("^ENV JAVA_TOOL_OPTIONS=\"(.*)\"$", Pattern.MULTILINE)
-                        .matcher(Files.readString(Path.of("cli/Dockerfile")));
-        if (!options.find()) {
-            throw new IllegalStateException("the Dockerfile sets no JAVA_TOOL_OPTIONS");
-        }
-        return options.group(1);
     }
 }

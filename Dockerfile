@@ -1,0 +1,55 @@
+# Two images (ADR 75). The context is a checkout, or an unpacked archive with --build-arg BUILD_IMAGE=debian:forky-slim.
+#
+#   docker build --target node -t kaptan-node:0.1.0 .    a whole cluster in one container
+#   docker build -t kaptan .                             one of the five services, which the container's command selects
+#
+# The kaptan command builds the first one through the Engine API, so this file uses no BuildKit syntax.
+ARG BUILD_IMAGE=maven:3-eclipse-temurin-25
+ARG NODE_BASE_IMAGE=debian:forky-slim
+ARG RUNTIME_IMAGE=eclipse-temurin:25-jre
+
+FROM ${NODE_BASE_IMAGE} AS java
+RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && apt-get install -y -qq --no-install-recommends openjdk-25-jdk-headless \
+    && jlink --add-modules java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
+        --no-header-files --no-man-pages --exclude-files="**.debuginfo" --generate-cds-archive --output /runtime \
+    && cp --remove-destination /etc/ssl/certs/java/cacerts /runtime/lib/security/cacerts \
+    && rm -rf /runtime/lib/server/classes_nocoops*.jsa /usr/lib/jvm /var/lib/apt/lists/* /var/cache/apt/*
+
+FROM ${NODE_BASE_IMAGE} AS node-base
+RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends \
+        ca-certificates containerd containernetworking-plugins iproute2 iptables nftables runc socat tini \
+    && find /usr/lib/cni -type f ! -name bridge ! -name host-local ! -name loopback ! -name portmap -delete \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /etc/containerd /etc/cni \
+        /usr/bin/containerd-stress /usr/sbin/fs-idmap /usr/sbin/memfd-bind /usr/sbin/pidfd-kill /usr/sbin/recvtty /usr/sbin/remap-rootfs \
+        /usr/sbin/sd-helper /usr/sbin/seccompagent
+COPY --from=java /runtime /opt/kaptan/runtime
+
+FROM ${BUILD_IMAGE} AS distribution
+WORKDIR /src
+COPY . .
+RUN if [ -e pom.xml ]; then tools/maven -B -ntp -q -Dmaven.test.skip=true -pl cli -am package && cd cli/target/kaptan; fi \
+    && mkdir /kaptan && cp -r bin image lib postgresql /kaptan && chmod -R a+rX /kaptan && chmod 755 /kaptan/bin/* /kaptan/image/*-entrypoint
+
+FROM node-base AS node
+COPY --from=distribution /kaptan/bin /opt/kaptan/bin
+COPY --from=distribution /kaptan/lib /opt/kaptan/lib
+ENV PATH=/opt/kaptan/bin:/opt/kaptan/runtime/bin:$PATH LANG=C.UTF-8 XDG_DATA_HOME=/data XDG_CACHE_HOME=/var/cache KAPTAN_NODE_CONTAINER=true
+RUN kaptan create-cache && ls /var/cache/kaptan/*/kaptan.aot
+COPY --from=distribution /kaptan/image /opt/kaptan/image
+LABEL dev.kaptan.role=node
+VOLUME /data
+EXPOSE 6443
+ENTRYPOINT ["tini", "--", "/opt/kaptan/image/node-entrypoint"]
+CMD ["up"]
+
+FROM ${RUNTIME_IMAGE} AS service
+COPY --from=distribution /kaptan/lib /opt/kaptan/lib
+COPY --from=distribution /kaptan/postgresql /opt/kaptan/postgresql
+COPY --from=distribution /kaptan/image/service-jvm.options /opt/kaptan/image/
+# An AOT cache (JEP 514) shortens the start. One training run starts a whole cluster; its classes are not linked ahead of time, because
+# each service would then load all of them. Another run starts only the store, whose smaller cache saves memory in each member.
+RUN java @/opt/kaptan/image/service-jvm.options -XX:-AOTClassLinking -XX:AOTCacheOutput=/opt/kaptan/kaptan.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train \
+    && java @/opt/kaptan/image/service-jvm.options -XX:AOTCacheOutput=/opt/kaptan/dev.kaptan.state.StateApplication.aot -Xlog:aot=off -Xlog:cds=off -cp "/opt/kaptan/lib/*" dev.kaptan.cli.Main train --store
+COPY --from=distribution /kaptan/image /opt/kaptan/image
+ENTRYPOINT ["/opt/kaptan/image/service-entrypoint"]
+CMD ["dev.kaptan.cli.Main", "--help"]

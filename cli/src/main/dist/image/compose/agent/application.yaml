@@ -1,0 +1,23 @@
+kaptan:
+  client:
+    kubeconfig: /keys/kubelet-node-1.conf
+  agent:
+    node-name: node-1
+    data-dir: /data/nodes/node-1
+    engine-dir: /data/engine
+    image-source: unix:///var/run/docker.sock
+    listen: 127.0.0.1:10250
+    node-address: 10.245.0.1
+    cluster-cidr: 10.245.0.0/16
+    tls:
+      certificate: /keys/kubelet-node-1.crt
+      key: /keys/kubelet-node-1.key
+      client-ca: /keys/ca.crt
+    service-proxy:
+      enabled: true
+      # The containers that publish ports are outside the node.
+      allow-external-traffic: true
+      kubeconfig: /network/network.conf
+      service-cidr: 10.128.0.0/16
+      load-balancer-cidr: 10.129.0.0/16
+      dns-address: 10.128.0.10

@@ -1,0 +1,26 @@
+kaptan:
+  gateway:
+    listen: 0.0.0.0:6443
+    # The node's address on the Pod bridge, whose network the gateway shares.
+    advertise-address: 10.245.0.1
+    service-cidr: 10.128.0.0/16
+    encryption-provider-config: /keys/encryption.yaml
+    service-account:
+      signing-key: /keys/sa.key
+    tls:
+      certificate: /keys/apiserver.crt
+      key: /keys/apiserver.key
+      client-ca: /keys/ca.crt
+    store:
+      endpoints: https://state:2379
+      ca: /keys/etcd-ca.crt
+      certificate: /keys/apiserver-etcd-client.crt
+      key: /keys/apiserver-etcd-client.key
+    kubelet:
+      ca: /keys/ca.crt
+      certificate: /keys/apiserver-kubelet-client.crt
+      key: /keys/apiserver-kubelet-client.key
+    front-proxy:
+      ca: /keys/front-proxy-ca.crt
+      certificate: /keys/front-proxy-client.crt
+      key: /keys/front-proxy-client.key

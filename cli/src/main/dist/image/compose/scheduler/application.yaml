@@ -1,0 +1,3 @@
+kaptan:
+  client:
+    kubeconfig: /keys/scheduler.conf

@@ -1,0 +1,167 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.container.ContainerCluster;
+import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Runs a command in the container of its cluster, if the cluster has one. The files that it names
+ * are copied in or out.
+ *
+ * @param parsed the result for the root command, which has a subcommand
+ */
+record ContainerCommandForwarder(ParseResult parsed) {
+
+    /** The other commands work on the host's copy of the credentials, or on no cluster. */
+    private static final Set<String> FORWARDED =
+            Set.of(
+                    "audit",
+                    "backup",
+                    "check",
+                    "doctor",
+                    "down",
+                    "engine",
+                    "load",
+                    "logs",
+                    "pause",
+                    "restore",
+                    "resume",
+                    "secrets",
+                    "snapshot",
+                    "start-store",
+                    "status",
+                    "ui",
+                    "why");
+
+    private static final Map<String, String> UNSUPPORTED =
+            Map.of(
+                    "autostart", "it starts with the Docker engine until you stop it",
+                    "join", "it cannot have other hosts",
+                    "migrate-state", "it cannot use an external etcd",
+                    "token", "it cannot have other hosts");
+
+    /** With one of these, a command works on another store than the cluster's. */
+    private static final List<String> OTHER_STORE = List.of("--endpoints", "--member-dir");
+
+    private static final List<String> SELECTORS = List.of("--name", "--data-dir");
+
+    /** Returns the exit code, or nothing if the command must run on this host. */
+    OptionalInt forward() throws IOException, InterruptedException {
+        var command = parsed.subcommand().commandSpec().name();
+        if ((!FORWARDED.contains(command) && !UNSUPPORTED.containsKey(command))
+                || levels().anyMatch(ParseResult::isUsageHelpRequested)
+                || OTHER_STORE.stream().anyMatch(option -> value(option) != null)) {
+            return OptionalInt.empty();
+        }
+        var directory = value("--data-dir");
+        var cluster =
+                ClusterSelectionOptions.select(
+                        value("--name"), directory == null ? null : Path.of(directory));
+        var engine = cluster.outerEngine();
+        if (engine == null) {
+            return OptionalInt.empty();
+        }
+        if (UNSUPPORTED.containsKey(command)) {
+            throw new IllegalArgumentException(
+                    "%s does not apply to a cluster in a container: %s"
+                            .formatted(command, UNSUPPORTED.get(command)));
+        }
+        try (var container = new ContainerCluster(cluster, engine)) {
+            return OptionalInt.of(
+                    command.equals("down") ? container.down() : run(command, container));
+        }
+    }
+
+    private int run(String command, ContainerCluster container)
+            throws IOException, InterruptedException {
+        container.requireContainer();
+        var arguments = withoutSelectors(parsed.originalArgs());
+        var files =
+                levels().flatMap(level -> level.matchedArgs().stream())
+                        .filter(ContainerCommandForwarder::isFile)
+                        .toList();
+        if (command.equals("backup")) {
+            var file = parsed.subcommand().<Path>matchedPositionalValue(0, null);
+            var staged = stage(container, parsed.subcommand().matchedPositional(0), arguments);
+            int code = container.run(arguments);
+            if (code == 0) {
+                container.download(staged, file);
+            }
+            return code;
+        }
+        for (var file : files) {
+            var path = file.<Path>getValue();
+            try (var content =
+                    path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
+                container.upload(content, stage(container, file, arguments));
+            }
+        }
+        return container.run(arguments);
+    }
+
+    private static boolean isFile(ArgSpec argument) {
+        return argument.type() == Path.class
+                && !(argument instanceof OptionSpec option
+                        && SELECTORS.contains(option.longestName()));
+    }
+
+    /** Replaces a file's name in the arguments with a path in the container, and returns that. */
+    private static String stage(ContainerCluster container, ArgSpec file, List<String> arguments)
+            throws IOException, InterruptedException {
+        var name = file.originalStringValues().getLast();
+        var staged = container.stage(Path.of(name));
+        var prefixes = new ArrayList<>(List.of(""));
+        if (file instanceof OptionSpec option) {
+            Stream.of(option.names()).forEach(each -> prefixes.addAll(List.of(each, each + "=")));
+        }
+        for (int i = arguments.size() - 1; i > 0; i--) {
+            for (var prefix : prefixes) {
+                if (arguments.get(i).equals(prefix + name)) {
+                    arguments.set(i, prefix + staged);
+                    return staged;
+                }
+            }
+        }
+        throw new IllegalArgumentException("give the file " + name + " as an argument of its own");
+    }
+
+    static List<String> withoutSelectors(List<String> arguments) {
+        var kept = new ArrayList<String>();
+        for (var each = arguments.iterator(); each.hasNext(); ) {
+            var argument = each.next();
+            if (SELECTORS.contains(argument)) {
+                each.next();
+            } else if (!SELECTORS.contains(argument.split("=", 2)[0])) {
+                kept.add(argument);
+            }
+        }
+        return kept;
+    }
+
+    private Stream<ParseResult> levels() {
+        return Stream.iterate(parsed, Objects::nonNull, ParseResult::subcommand);
+    }
+
+    private @Nullable String value(String option) {
+        return levels().filter(level -> level.hasMatchedOption(option))
+                .map(level -> level.matchedOption(option).originalStringValues().getLast())
+                .findFirst()
+                .orElse(null);
+    }
+}

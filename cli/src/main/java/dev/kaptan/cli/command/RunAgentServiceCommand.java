@@ -1,0 +1,78 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.agent.AgentApplication;
+import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.cli.cluster.ContainerEngineStarter;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.platform.NodeContainerEnvironment;
+import dev.kaptan.cli.publish.PortPublisher;
+import dev.kaptan.cli.startup.StopSignal;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.service.HeapShrinker;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * Runs the node agent as a service of its own, together with the embedded engine. The arguments are
+ * the agent's Spring properties.
+ */
+@Command(name = "run-agent", hidden = true)
+final class RunAgentServiceCommand implements Callable<Integer> {
+
+    @Option(
+            names = "--publisher-kubeconfig",
+            description = "Credentials with which to publish the ports of Services")
+    private @Nullable Path publisherKubeconfig;
+
+    @Unmatched private List<String> properties = new ArrayList<>();
+
+    private final StopSignal stop = new StopSignal();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        stop.installShutdownHook();
+        try (var agent = AgentApplication.start(properties.toArray(String[]::new));
+                var _ = startEngine(agent.getBean(AgentProperties.class));
+                var _ = publishPorts();
+                var _ = HeapShrinker.start()) {
+            stop.await();
+        } finally {
+            stop.markStopped();
+        }
+        return 0;
+    }
+
+    private static ContainerEngineStarter startEngine(AgentProperties agent)
+            throws IOException, InterruptedException {
+        var directory = agent.engineDir();
+        if (directory == null) {
+            throw new IllegalArgumentException("kaptan.agent.engine-dir is required");
+        }
+        var engine = new NodeEngine.Embedded(directory, Ipv4Cidr.parseSubnet(agent.clusterCidr()));
+        return ContainerEngineStarter.of(
+                directory.resolveSibling(""), engine, List.of(agent.nodeName()));
+    }
+
+    private @Nullable PortPublisher publishPorts() {
+        var engine = NodeContainerEnvironment.publishingEngine();
+        if (engine == null || publisherKubeconfig == null) {
+            return null;
+        }
+        var client =
+                KubernetesClientFactory.open(
+                        new Credentials.Kubeconfig(publisherKubeconfig), "port-publisher");
+        return new PortPublisher(client, engine, true);
+    }
+}
