@@ -52,11 +52,13 @@
     <module>node-agent/runtime</module>
     <module>node-agent/network</module>
     <module>node-agent/app</module>
+    <module>junit/testcontainers</module>
     <module>junit/api</module>
     <module>junit/runtime</module>
     <module>junit/bundle</module>
     <module>cli</module>
     <module>cli/archive</module>
+    <module>testing/containers</module>
     <module>testing/differential</module>
     <module>testing/store-robustness</module>
     <module>testing/benchmarks</module>
@@ -247,6 +249,11 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-testcontainers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,10 +40,6 @@
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-registry-prometheus</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-jdk</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

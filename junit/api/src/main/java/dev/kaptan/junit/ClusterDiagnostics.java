@@ -18,12 +18,15 @@ final class ClusterDiagnostics extends RuntimeException {
 
     /** Describes a namespace, and writes the timeline from a position on as an HTML file. */
     static ClusterDiagnostics of(Kaptan cluster, String namespace, long from, String test) {
+        var report =
+                "namespace %s after %s:\n%s".formatted(namespace, test, cluster.report(namespace));
+        if (cluster.container != null) {
+            return new ClusterDiagnostics(report); // only a cluster in this JVM records its writes
+        }
         return new ClusterDiagnostics(
-                "namespace %s after %s:\n%s\ntimeline (%s):\n%s"
+                "%s\ntimeline (%s):\n%s"
                         .formatted(
-                                namespace,
-                                test,
-                                cluster.report(namespace),
+                                report,
                                 write(test, cluster.backend.timelineHtml(from, test)),
                                 cluster.backend.timelineText(from, MAX_ENTRIES)));
     }

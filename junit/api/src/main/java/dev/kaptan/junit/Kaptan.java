@@ -37,6 +37,10 @@ import java.util.stream.Stream;
 public final class Kaptan implements AutoCloseable {
 
     final ClusterBackend backend;
+
+    /** Stops the cluster's container; null if the cluster runs in this JVM. */
+    final @Nullable ClusterRule container;
+
     final ClientFactory clients = new ClientFactory();
 
     /**
@@ -50,8 +54,9 @@ public final class Kaptan implements AutoCloseable {
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile boolean stopped;
 
-    private Kaptan(ClusterBackend backend) {
+    private Kaptan(ClusterBackend backend, @Nullable ClusterRule container) {
         this.backend = backend;
+        this.container = container;
     }
 
     /**
@@ -69,17 +74,29 @@ public final class Kaptan implements AutoCloseable {
      *
      * @param options the nodes and components
      * @return the running cluster, which the caller must close
-     * @throws IllegalStateException if the JVM is older than Java 21
-     * @throws IllegalArgumentException if the options name an unknown component
+     * @throws IllegalStateException if the JVM is older than Java 21, or real containers are
+     *     requested without {@code kaptan-testcontainers}
+     * @throws IllegalArgumentException if the options name an unknown component, or do not apply to
+     *     real containers
      */
     public static Kaptan start(KaptanOptions options) {
-        return new Kaptan(
-                IsolatedRuntime.provider()
-                        .start(
-                                options.nodes,
-                                options.rbac,
-                                options.disabled,
-                                options.kubernetesVersion));
+        var provider = IsolatedRuntime.provider();
+        if (!options.containers) {
+            return new Kaptan(
+                    provider.start(
+                            options.nodes,
+                            options.rbac,
+                            options.disabled,
+                            options.kubernetesVersion),
+                    null);
+        }
+        var container = ClusterContainer.start(options);
+        try {
+            return new Kaptan(provider.connect(container.kubeconfig()), container.stop());
+        } catch (RuntimeException e) {
+            container.stop().close();
+            throw e;
+        }
     }
 
     /**
@@ -360,7 +377,8 @@ public final class Kaptan implements AutoCloseable {
     @Override
     public void close() {
         if (closing.compareAndSet(false, true)) {
-            try (backend;
+            try (container;
+                    backend;
                     clients) {
                 beforeClose.forEach(Runnable::run);
             } finally {

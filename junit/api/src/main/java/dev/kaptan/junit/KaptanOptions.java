@@ -16,7 +16,7 @@ import java.util.Set;
 public final class KaptanOptions {
 
     /** One node, RBAC enforced, and all components running. */
-    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of(), "");
+    public static final KaptanOptions DEFAULT = new KaptanOptions(1, true, Set.of(), "", false);
 
     private static final int MAX_NODES = 1000;
 
@@ -27,7 +27,15 @@ public final class KaptanOptions {
     /** Empty for the latest release. */
     final String kubernetesVersion;
 
-    private KaptanOptions(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion) {
+    final boolean containers;
+
+    private KaptanOptions(
+            int nodes,
+            boolean rbac,
+            Set<String> disabled,
+            String kubernetesVersion,
+            boolean containers) {
+        this.containers = containers;
         this.nodes = nodes;
         this.rbac = rbac;
         this.disabled = disabled;
@@ -45,7 +53,7 @@ public final class KaptanOptions {
         if (nodes < 0 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("nodes must be 0 to 1000, not " + nodes);
         }
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
     }
 
     /**
@@ -55,7 +63,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withRbac(boolean rbac) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
     }
 
     /**
@@ -67,7 +75,7 @@ public final class KaptanOptions {
      * @return the changed options
      */
     public KaptanOptions withKubernetesVersion(String kubernetesVersion) {
-        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion);
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
     }
 
     /**
@@ -81,6 +89,21 @@ public final class KaptanOptions {
     public KaptanOptions without(String... components) {
         var all = new HashSet<>(disabled);
         all.addAll(List.of(components));
-        return new KaptanOptions(nodes, rbac, Set.copyOf(all), kubernetesVersion);
+        return new KaptanOptions(nodes, rbac, Set.copyOf(all), kubernetesVersion, containers);
+    }
+
+    /**
+     * Sets whether Pods run real containers. The cluster then runs in a container, for which the
+     * test needs Docker and the dependency {@code dev.kaptan:kaptan-testcontainers}.
+     *
+     * <p>Such a cluster has 1 to 50 nodes, enforces RBAC and runs all components. The methods of
+     * {@link Kaptan} that control or observe the simulation throw {@link
+     * UnsupportedOperationException}.
+     *
+     * @param containers true for real containers, false for simulated nodes
+     * @return the changed options
+     */
+    public KaptanOptions withContainers(boolean containers) {
+        return new KaptanOptions(nodes, rbac, disabled, kubernetesVersion, containers);
     }
 }

@@ -69,4 +69,11 @@ public @interface KaptanTest {
      * @return the components that do not run, such as {@code deployment-controller}
      */
     String[] without() default {};
+
+    /**
+     * See {@link KaptanOptions#withContainers}.
+     *
+     * @return true to run Pods as real containers
+     */
+    boolean containers() default false;
 }

@@ -61,6 +61,7 @@ final class TestClassCluster {
                             KaptanOptions.DEFAULT
                                     .withNodes(requested.nodes())
                                     .withRbac(requested.rbac())
+                                    .withContainers(requested.containers())
                                     .withKubernetesVersion(requested.kubernetesVersion())
                                     .without(requested.without()));
             cluster = running;

@@ -1,11 +1,17 @@
 package dev.kaptan.testcluster;
 
+import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
 import dev.kaptan.testcluster.gateway.Caller;
+import dev.kaptan.testcluster.gateway.RequestInterceptor;
 import dev.kaptan.testcluster.http.RequestRouter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Gives each client of a cluster a URL prefix by which it is recognized. Thread-safe. */
@@ -18,6 +24,25 @@ final class ClientRegistry {
 
     private final Map<Caller, String> prefixes = new HashMap<>(Map.of(TEST, ""));
     private final Map<String, Caller> callers = new ConcurrentHashMap<>();
+
+    /**
+     * Returns a client of the test.
+     *
+     * @param user a ServiceAccount's user name; null for the administrator
+     */
+    static Caller caller(String client, @Nullable String user) {
+        var identity = user == null ? InMemoryApiServer.ADMINISTRATOR : serviceAccount(user);
+        return new Caller(client, Caller.Role.CLIENT, identity, RequestInterceptor.NONE);
+    }
+
+    private static User serviceAccount(String user) {
+        var namespace = user.split(":", -1)[2];
+        return User.of(
+                user,
+                "system:serviceaccounts",
+                "system:serviceaccounts:" + namespace,
+                User.AUTHENTICATED_GROUP);
+    }
 
     /**
      * @throws IllegalArgumentException if the caller's name does not fit into a URL
@@ -36,11 +61,13 @@ final class ClientRegistry {
         return prefix;
     }
 
-    RequestRouter.Route route(TestCluster cluster, String path) {
+    /** Splits a path into its client and the rest, and routes them. */
+    RequestRouter.Destination route(
+            BiFunction<Caller, String, RequestRouter.Destination> cluster, String path) {
         var prefixed = PREFIXED.matcher(path);
         var caller = prefixed.matches() ? callers.get(prefixed.group(1)) : null;
         return caller == null
-                ? cluster.route(TEST, path)
-                : cluster.route(caller, prefixed.group(2));
+                ? cluster.apply(TEST, path)
+                : cluster.apply(caller, prefixed.group(2));
     }
 }

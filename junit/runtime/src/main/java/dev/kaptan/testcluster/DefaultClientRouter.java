@@ -19,10 +19,9 @@ import java.util.List;
  */
 final class DefaultClientRouter implements RequestRouter {
 
-    private static final Caller APPLICATION =
-            Caller.administrator("application", Caller.Role.CLIENT);
+    static final Caller APPLICATION = Caller.administrator("application", Caller.Role.CLIENT);
 
-    private final List<TestCluster> clusters = new ArrayList<>();
+    private final List<RequestRouter> clusters = new ArrayList<>();
     private @Nullable HttpListener listener;
     private long generation = 1;
 
@@ -38,19 +37,19 @@ final class DefaultClientRouter implements RequestRouter {
         return "/clusters/" + generation;
     }
 
-    synchronized Registration add(TestCluster cluster) {
+    synchronized Registration add(RequestRouter cluster) {
         clusters.add(cluster);
         return () -> remove(cluster);
     }
 
-    private synchronized void remove(TestCluster cluster) {
+    private synchronized void remove(RequestRouter cluster) {
         if (clusters.remove(cluster) && clusters.isEmpty()) {
             generation++;
         }
     }
 
     @Override
-    public synchronized Route route(String path, @Nullable X509Certificate certificate) {
+    public synchronized Destination route(String path, @Nullable X509Certificate certificate) {
         if (!path.startsWith(prefix() + "/")) {
             throw rejection("its test class has ended. Create a new client for each class");
         }
@@ -63,7 +62,7 @@ final class DefaultClientRouter implements RequestRouter {
                     clusters.size()
                             + " test clusters are running in parallel. Use the injected client");
         }
-        return clusters.getFirst().route(APPLICATION, path.substring(prefix().length()));
+        return clusters.getFirst().route(path.substring(prefix().length()), certificate);
     }
 
     private static ApiException rejection(String why) {

@@ -1,7 +1,5 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.junit.internal.ClusterBackend;
@@ -15,7 +13,6 @@ import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.explore.SupervisedRun;
 import dev.kaptan.testcluster.fault.FaultInjector;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.gateway.RequestInterceptor;
 import dev.kaptan.testcluster.http.HttpListener;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.rbac.RbacRecorder;
@@ -55,22 +52,12 @@ final class JunitCluster implements ClusterBackend {
         cluster.gateway.add(rbac);
         cluster.gateway.add(faults);
         cluster.store.startRecording();
-        listener.start((path, certificate) -> clients.route(cluster, path));
+        listener.start((path, certificate) -> clients.route(cluster::route, path));
     }
 
     @Override
     public String url(String client, @Nullable String user) {
-        var identity = user == null ? InMemoryApiServer.ADMINISTRATOR : serviceAccount(user);
-        return url(new Caller(client, Caller.Role.CLIENT, identity, RequestInterceptor.NONE));
-    }
-
-    private static User serviceAccount(String user) {
-        var namespace = user.split(":", -1)[2];
-        return User.of(
-                user,
-                "system:serviceaccounts",
-                "system:serviceaccounts:" + namespace,
-                User.AUTHENTICATED_GROUP);
+        return url(ClientRegistry.caller(client, user));
     }
 
     private String url(Caller caller) {
@@ -79,7 +66,8 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public Registration receiveDefaultClients() {
-        return defaultClients.add(cluster);
+        return defaultClients.add(
+                (path, certificate) -> cluster.route(DefaultClientRouter.APPLICATION, path));
     }
 
     @Override

@@ -35,6 +35,11 @@ public final class JunitClusterProvider implements ClusterProvider {
     }
 
     @Override
+    public ClusterBackend connect(String kubeconfig) {
+        return new RemoteCluster(kubeconfig, defaultClients);
+    }
+
+    @Override
     public String defaultUrl() {
         return defaultClients.url();
     }

@@ -15,6 +15,9 @@ public interface ClusterProvider {
      */
     ClusterBackend start(int nodes, boolean rbac, Set<String> disabled, String kubernetesVersion);
 
+    /** Returns a backend for a cluster in another process, given its administrator's kubeconfig. */
+    ClusterBackend connect(String kubeconfig);
+
     /**
      * Returns the URL for clients that configure themselves. It leads to the one cluster that
      * {@link ClusterBackend#receiveDefaultClients} selects, and expires when that cluster ends.

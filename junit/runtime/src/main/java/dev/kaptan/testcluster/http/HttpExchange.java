@@ -39,8 +39,16 @@ record HttpExchange(Request request, Response response, Callback callback) {
     void dispatch(RequestRouter router) {
         try {
             requireLoopbackHost();
-            var route = router.route(request.getHttpURI().getDecodedPath(), clientCertificate());
-            route.threads().execute(() -> run(route));
+            var destination =
+                    router.route(request.getHttpURI().getDecodedPath(), clientCertificate());
+            destination
+                    .threads()
+                    .execute(() -> {
+                        switch (destination) {
+                            case RequestRouter.Route route -> run(route);
+                            case RequestRouter.Remote remote -> relay(remote);
+                        }
+                    });
         } catch (ApiException rejection) {
             fail(rejection);
         } catch (RejectedExecutionException clusterClosed) {
@@ -61,6 +69,17 @@ record HttpExchange(Request request, Response response, Callback callback) {
                         && tls.peerCertificates() != null
                 ? tls.peerCertificates()[0]
                 : null;
+    }
+
+    private void relay(RequestRouter.Remote remote) {
+        try {
+            new RequestRelay(request, remote).run();
+            abort();
+        } catch (ApiException rejection) {
+            fail(rejection);
+        } catch (IOException | RuntimeException closedByPeer) {
+            abort();
+        }
     }
 
     private void run(RequestRouter.Route route) {

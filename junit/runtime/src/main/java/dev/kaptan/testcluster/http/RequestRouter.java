@@ -14,8 +14,24 @@ import java.util.concurrent.ExecutorService;
 @FunctionalInterface
 public interface RequestRouter {
 
+    /** Where a request goes. */
+    sealed interface Destination {
+
+        /** Returns the threads that run the request. */
+        ExecutorService threads();
+    }
+
     /**
-     * Where a request goes.
+     * An API server in another process.
+     *
+     * @param user the user to impersonate; null to send the request as the administrator
+     * @param path as for {@link Route}
+     */
+    record Remote(RemoteServer server, ExecutorService threads, @Nullable String user, String path)
+            implements Destination {}
+
+    /**
+     * A cluster in this JVM.
      *
      * @param threads runs the request; the cluster interrupts them when it closes
      * @param path the request's path without any prefix that identifies the client
@@ -25,7 +41,8 @@ public interface RequestRouter {
             SimulatedKubeletApi kubelets,
             ExecutorService threads,
             Caller caller,
-            String path) {}
+            String path)
+            implements Destination {}
 
     /**
      * Routes a request. It must not block.
@@ -33,5 +50,5 @@ public interface RequestRouter {
      * @param certificate the client's verified certificate, or null
      * @throws ApiException if the request has no destination
      */
-    Route route(String path, @Nullable X509Certificate certificate);
+    Destination route(String path, @Nullable X509Certificate certificate);
 }

@@ -1,0 +1,35 @@
+package dev.kaptan.junit;
+
+import dev.kaptan.testcontainers.KaptanContainer;
+
+/** A cluster that runs in a container. */
+record ClusterContainer(String kubeconfig, ClusterRule stop) {
+
+    private static final String MODULE = "dev/kaptan/testcontainers/KaptanContainer.class";
+
+    static ClusterContainer start(KaptanOptions options) {
+        if (!options.rbac || !options.disabled.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a cluster with real containers enforces RBAC and runs all components: omit"
+                            + " rbac and without");
+        }
+        if (ClusterContainer.class.getClassLoader().getResource(MODULE) == null) {
+            throw new IllegalStateException(
+                    "real containers need the test dependency dev.kaptan:kaptan-testcontainers");
+        }
+        return Launcher.start(options);
+    }
+
+    /** Loaded only if the optional module is present. */
+    private static final class Launcher {
+
+        static ClusterContainer start(KaptanOptions options) {
+            var container = new KaptanContainer().withNodes(options.nodes);
+            if (!options.kubernetesVersion.isEmpty()) {
+                container.withKubernetesVersion(options.kubernetesVersion);
+            }
+            container.start();
+            return new ClusterContainer(container.getKubeconfig(), container::stop);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package dev.kaptan.testcluster;
+
+import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.junit.internal.ClusterBackend;
+import dev.kaptan.junit.internal.ContainerRule;
+import dev.kaptan.junit.internal.FaultRegistration;
+import dev.kaptan.junit.internal.FaultSpec;
+import dev.kaptan.junit.internal.ManifestText;
+import dev.kaptan.junit.internal.OperatorRun;
+import dev.kaptan.junit.internal.Registration;
+import dev.kaptan.junit.internal.RunSettings;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+import dev.kaptan.testcluster.gateway.Caller;
+import dev.kaptan.testcluster.http.HttpListener;
+import dev.kaptan.testcluster.http.RemoteServer;
+import dev.kaptan.testcluster.http.RequestRouter;
+import dev.kaptan.testcluster.manifest.ManifestApplier;
+import dev.kaptan.testcluster.report.ClusterReport;
+import dev.kaptan.testcluster.report.NamespaceContents;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
+
+/**
+ * A cluster in a container, behind a loopback port that needs no credentials. Its clients have the
+ * same URLs as those of a {@link JunitCluster}.
+ */
+final class RemoteCluster implements ClusterBackend {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteCluster.class);
+
+    private final KubernetesClient admin;
+    private final RemoteServer server;
+    private final DefaultClientRouter defaultClients;
+    private final HttpListener listener;
+    private final ClientRegistry clients = new ClientRegistry();
+    private final ExecutorService threads = BlockingIoThreads.perTask("kaptan-relay");
+
+    RemoteCluster(String kubeconfig, DefaultClientRouter defaultClients) {
+        this.defaultClients = defaultClients;
+        try {
+            admin = open(kubeconfig);
+            server =
+                    new RemoteServer(
+                            URI.create(admin.getConfiguration().getMasterUrl()),
+                            SSLUtils.sslContext(admin.getConfiguration()));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("the cluster's kubeconfig cannot be used", e);
+        }
+        listener = HttpListener.onLoopback();
+        listener.start((path, certificate) -> clients.route(this::route, path));
+    }
+
+    private static KubernetesClient open(String kubeconfig) throws IOException {
+        var file = Files.writeString(Files.createTempFile("kaptan", ".kubeconfig"), kubeconfig);
+        try {
+            return KubernetesClientFactory.open(new Credentials.Kubeconfig(file), "junit");
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private RequestRouter.Destination route(Caller caller, String path) {
+        var user =
+                caller.user().equals(InMemoryApiServer.ADMINISTRATOR) ? null : caller.user().name();
+        return new RequestRouter.Remote(server, threads, user, path);
+    }
+
+    @Override
+    public String url(String client, @Nullable String user) {
+        return "http://127.0.0.1:"
+                + listener.port()
+                + clients.prefixOf(ClientRegistry.caller(client, user));
+    }
+
+    @Override
+    public Registration receiveDefaultClients() {
+        return defaultClients.add(
+                (path, certificate) -> route(DefaultClientRouter.APPLICATION, path));
+    }
+
+    @Override
+    public void apply(List<ManifestText> files, String namespace) {
+        new ManifestApplier(admin).apply(files, namespace);
+    }
+
+    @Override
+    public void createNamespace(String name) {
+        try {
+            admin.resource(
+                            new NamespaceBuilder()
+                                    .withNewMetadata()
+                                    .withName(name)
+                                    .endMetadata()
+                                    .build())
+                    .create();
+        } catch (KubernetesClientException rejection) {
+            throw new IllegalArgumentException(rejection.getMessage());
+        }
+        var account =
+                new ServiceAccountBuilder()
+                        .withNewMetadata()
+                        .withName("default")
+                        .withNamespace(name)
+                        .endMetadata();
+        try {
+            admin.resource(account.build()).create();
+        } catch (KubernetesClientException rejection) {
+            if (rejection.getCode()
+                    != HttpURLConnection.HTTP_CONFLICT) { // the controller was faster
+                throw rejection;
+            }
+        }
+    }
+
+    @Override
+    public void deleteNamespace(String name) {
+        try {
+            admin.namespaces().withName(name).delete();
+        } catch (KubernetesClientException rejection) {
+            LOG.debug("The namespace {} was not deleted", name, rejection);
+        }
+    }
+
+    @Override
+    public Clock clock() {
+        return Clock.systemUTC();
+    }
+
+    @Override
+    public String report(String namespace) {
+        return ClusterReport.of(NamespaceContents.list(admin, namespace));
+    }
+
+    @Override
+    public long timelinePosition() {
+        return 0;
+    }
+
+    @Override
+    public void advance(Duration by) {
+        throw unsupported("advance");
+    }
+
+    @Override
+    public void awaitIdle() {
+        throw unsupported("awaitIdle");
+    }
+
+    @Override
+    public FaultRegistration inject(FaultSpec fault) {
+        throw unsupported("inject");
+    }
+
+    @Override
+    public Registration simulate(ContainerRule rule) {
+        throw unsupported("simulate");
+    }
+
+    @Override
+    public Registration routeService(String namespace, String name, URI target) {
+        throw unsupported("routeService");
+    }
+
+    @Override
+    public void loseNode(String name) {
+        throw unsupported("loseNode");
+    }
+
+    @Override
+    public void recoverNode(String name) {
+        throw unsupported("recoverNode");
+    }
+
+    @Override
+    public String requiredRbac(String client) {
+        throw unsupported("requiredRbac");
+    }
+
+    @Override
+    public String timelineText(long from, int maxEntries) {
+        throw unsupported("timeline");
+    }
+
+    @Override
+    public String timelineHtml(long from, String title) {
+        throw unsupported("timeline");
+    }
+
+    @Override
+    public OperatorRun startOperator(
+            Function<String, AutoCloseable> startAtUrl, RunSettings settings) {
+        throw unsupported("Exploration");
+    }
+
+    private static UnsupportedOperationException unsupported(String feature) {
+        return new UnsupportedOperationException(
+                feature + " needs simulated nodes, and this cluster runs real containers");
+    }
+
+    @Override
+    public void close() {
+        try (admin) {
+            listener.close();
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.kaptan.testcluster.http;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * An API server in another process.
+ *
+ * @param tls trusts the cluster's CA, and presents the administrator's certificate
+ */
+public record RemoteServer(URI url, SSLContext tls) {
+
+    /** Every API server's certificate has this name, which the Docker host's may not be. */
+    private static final String SERVER_NAME = "localhost";
+
+    Socket connect() throws IOException {
+        var plain = new Socket(url.getHost(), url.getPort());
+        plain.setTcpNoDelay(true);
+        var socket =
+                (SSLSocket)
+                        tls.getSocketFactory()
+                                .createSocket(plain, SERVER_NAME, url.getPort(), true);
+        var parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+}

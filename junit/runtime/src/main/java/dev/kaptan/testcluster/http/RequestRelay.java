@@ -1,0 +1,99 @@
+package dev.kaptan.testcluster.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.kaptan.api.engine.endpoints.loopback.ApiCall;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Blocker;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.URIUtil;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+
+/**
+ * Sends one request to a remote API server, as {@code kubectl proxy} does. It then copies bytes in
+ * both directions until one side closes, so watches, WebSockets and SPDY pass unchanged.
+ */
+record RequestRelay(Request request, RequestRouter.Remote remote) {
+
+    private static final int BUFFER_BYTES = 16 * 1024;
+
+    /** Returns when the response has ended. The caller must close the client's connection. */
+    void run() throws IOException {
+        var body = ApiCall.readBody(Content.Source.asInputStream(request));
+        try (var server = remote.server().connect()) {
+            server.getOutputStream().write(head(body.length).getBytes(ISO_8859_1));
+            server.getOutputStream().write(body);
+            remote.threads().execute(() -> copyFromClient(server));
+            copyToClient(server);
+        }
+    }
+
+    private String head(int bodyLength) {
+        var query = request.getHttpURI().getQuery();
+        var head =
+                new StringBuilder(request.getMethod())
+                        .append(' ')
+                        .append(URIUtil.encodePath(remote.path()));
+        head.append(query == null ? "" : "?" + query).append(" HTTP/1.1\r\n");
+        headers(bodyLength).forEach(field -> head.append(field).append("\r\n"));
+        return head.append("\r\n").toString();
+    }
+
+    private HttpFields headers(int bodyLength) {
+        var headers =
+                HttpFields.build(
+                                request.getHeaders(),
+                                EnumSet.of(HttpHeader.TRANSFER_ENCODING, HttpHeader.EXPECT))
+                        .put(HttpHeader.CONTENT_LENGTH, bodyLength);
+        // The JDK's client offers HTTP/2 on every plain connection.
+        if (!headers.contains(HttpHeader.UPGRADE) || headers.contains(HttpHeader.UPGRADE, "h2c")) {
+            headers.remove(EnumSet.of(HttpHeader.UPGRADE, HttpHeader.HTTP2_SETTINGS))
+                    .put(HttpHeader.CONNECTION, "close");
+        } else {
+            // If the upgrade is refused, a further request must not get past this relay.
+            headers.add(HttpHeader.CONNECTION, "close");
+        }
+        return remote.user() == null ? headers : headers.put("Impersonate-User", remote.user());
+    }
+
+    private EndPoint client() {
+        return request.getConnectionMetaData().getConnection().getEndPoint();
+    }
+
+    private void copyToClient(Socket server) throws IOException {
+        var bytes = new byte[BUFFER_BYTES];
+        for (int count; (count = server.getInputStream().read(bytes)) >= 0; ) {
+            try (var written = Blocker.callback()) {
+                client().write(written, ByteBuffer.wrap(bytes, 0, count));
+                written.block();
+            }
+        }
+    }
+
+    private void copyFromClient(Socket server) {
+        var buffer = BufferUtil.allocate(BUFFER_BYTES);
+        try (server) {
+            for (int count; (count = client().fill(buffer)) >= 0; BufferUtil.clear(buffer)) {
+                if (count > 0) {
+                    BufferUtil.writeTo(buffer, server.getOutputStream());
+                } else {
+                    try (var readable = Blocker.callback()) {
+                        client().fillInterested(readable);
+                        readable.block();
+                    }
+                }
+            }
+        } catch (IOException closed) {
+            // Closing the socket has ended the other direction too.
+        }
+    }
+}

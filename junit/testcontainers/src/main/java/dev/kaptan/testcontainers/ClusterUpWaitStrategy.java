@@ -1,0 +1,44 @@
+package dev.kaptan.testcontainers;
+
+import org.rnorth.ducttape.TimeoutException;
+import org.rnorth.ducttape.unreliables.Unreliables;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits until {@code kaptan up} has succeeded. Unlike a wait for a log message, it fails as soon as
+ * the container exits, and with the reason.
+ */
+final class ClusterUpWaitStrategy extends AbstractWaitStrategy {
+
+    /** The last line that a successful {@code kaptan up} prints. */
+    private static final String UP = "Stop it with kaptan down";
+
+    @Override
+    protected void waitUntilReady() {
+        try {
+            Unreliables.retryUntilTrue(
+                    (int) startupTimeout.toSeconds(),
+                    TimeUnit.SECONDS,
+                    () ->
+                            getRateLimiter()
+                                    .getWhenReady(() -> isUp() || !waitStrategyTarget.isRunning()));
+        } catch (TimeoutException e) {
+            throw new ContainerLaunchException(
+                    "the cluster is not up after " + startupTimeout + ": " + output(), e);
+        }
+        if (!isUp()) {
+            throw new ContainerLaunchException("the cluster did not start: " + output());
+        }
+    }
+
+    private boolean isUp() {
+        return output().contains(UP);
+    }
+
+    private String output() {
+        return waitStrategyTarget.getLogs().strip();
+    }
+}

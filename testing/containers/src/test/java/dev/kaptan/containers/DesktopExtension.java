@@ -1,0 +1,46 @@
+package dev.kaptan.containers;
+
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.kaptan.testing.SimulatedDesktop;
+
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+import java.net.URI;
+import java.nio.file.Path;
+
+/** Starts the engine that {@code DOCKER_HOST} names, once for all test classes. */
+final class DesktopExtension implements BeforeAllCallback, ParameterResolver {
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        assumeThat(SimulatedDesktop.isSupported())
+                .as("root, and tools/install-test-tools")
+                .isTrue();
+        desktop(context);
+    }
+
+    private static SimulatedDesktop desktop(ExtensionContext context) {
+        var directory =
+                Path.of(URI.create(System.getenv("DOCKER_HOST")).getPath()).getParent().getParent();
+        return context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .computeIfAbsent(
+                        SimulatedDesktop.class,
+                        type -> SimulatedDesktop.start(directory, "busybox:1.36"),
+                        SimulatedDesktop.class);
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == SimulatedDesktop.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return desktop(context);
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests that drive the images through Testcontainers, on a simulated Docker Desktop. */
+package dev.kaptan.containers;
