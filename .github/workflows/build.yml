@@ -40,9 +40,34 @@ jobs:
       # Packet rules and the embedded engine need root. Tests whose tools are missing are skipped.
       - run: sudo --preserve-env=JAVA_HOME,PATH "$(command -v mvn)" -B -ntp -P integration verify
 
-  macos:
-    runs-on: macos-15
+  # Also tests the action. On Linux, Pods run on the runner's Docker or inside one container; macOS runners have no Docker.
+  cluster:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {runner: ubuntu-24.04, engine: docker}
+          - {runner: ubuntu-24.04, engine: container}
+          - {runner: ubuntu-24.04-arm, engine: container}
+          - {runner: macos-15, engine: simulated}
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: azure/setup-kubectl@v4
+      - uses: ./.github/actions/setup-kaptan
+        with:
+          engine: ${{ matrix.engine }}
+      - run: |
+          kubectl create deployment hello --image=kaptan.dev/hello:1
+          kubectl rollout status deployment/hello --timeout=2m
+          kaptan status
+          kaptan reset
+
+  # The kaptan command needs WSL on Windows. The JUnit libraries do not.
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -50,6 +75,5 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./kaptan up --engine simulated
-      - run: ./kaptan status
-      - run: ./kaptan reset
+      - run: mvn -B -ntp -DskipTests -pl junit/bundle -am install
+      - run: mvn -B -ntp -pl junit/bundle verify

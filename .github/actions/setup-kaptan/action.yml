@@ -1,0 +1,44 @@
+name: Set up Kaptan
+description: Builds the kaptan command of this revision, puts it on the PATH and starts a cluster
+
+inputs:
+  engine:
+    description: docker, container or simulated. By default, Kaptan chooses, and it simulates nodes on a runner without Docker
+    default: ""
+  nodes:
+    description: The number of nodes
+    default: "1"
+  kubernetes-version:
+    description: The Kubernetes release whose API is served. The default is the latest
+    default: ""
+  manifests:
+    description: A directory of manifests to apply
+    default: ""
+
+outputs:
+  kubeconfig:
+    description: The path of the administrator's kubeconfig. Later steps also have it in KUBECONFIG
+    value: ${{ steps.up.outputs.kubeconfig }}
+
+runs:
+  using: composite
+  steps:
+    # Remembers the job's Java, which setup-java replaces.
+    - id: job
+      shell: bash
+      run: echo "java-home=${JAVA_HOME:-}" >>"$GITHUB_OUTPUT"
+    - id: java
+      uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 25
+        overwrite-settings: false
+    - id: up
+      shell: bash
+      run: '"$GITHUB_ACTION_PATH/up"'
+      env:
+        JOB_JAVA_HOME: ${{ steps.job.outputs.java-home }}
+        INPUT_ENGINE: ${{ inputs.engine }}
+        INPUT_NODES: ${{ inputs.nodes }}
+        INPUT_KUBERNETES_VERSION: ${{ inputs.kubernetes-version }}
+        INPUT_MANIFESTS: ${{ inputs.manifests }}
