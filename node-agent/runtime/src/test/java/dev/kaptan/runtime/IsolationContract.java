@@ -38,6 +38,9 @@ public abstract class IsolationContract {
 
     protected abstract NodeUnderTest node();
 
+    /** Returns the ID of a process in the namespaces that the engine regards as the host's. */
+    protected long hostProcess() { return ProcessHandle.current().pid(); }
+
     @BeforeEach
     final void open() {
         node = node();
@@ -388,7 +391,7 @@ public abstract class IsolationContract {
         for (String namespace : List.of("net", "pid", "ipc")) {
             String inside = sh(id, "readlink /proc/self/ns/" + namespace).strip();
             String outside =
-                    Files.readSymbolicLink(Path.of("/proc/self/ns/" + namespace)).toString();
+                    Files.readSymbolicLink(Path.of("/proc/" + hostProcess(), "ns", namespace)).toString();
             assertThat(inside).isEqualTo(outside);
         }
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import java.util.function.UnaryOperator;
+import dev.kaptan.runtime.NewestEngines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -32,9 +34,9 @@ final class TestContainerd implements AutoCloseable {
     private final EmbeddedEngine engine;
     private final Ipv4Cidr podRange;
 
-    private TestContainerd() throws IOException, InterruptedException {
+    private TestContainerd(UnaryOperator<EngineSettings> programs) throws IOException, InterruptedException {
         directory = Files.createTempDirectory("cri");
-        EngineSettings settings = TestEngine.settings(directory.resolve("e"), NODES);
+        EngineSettings settings = programs.apply(TestEngine.settings(directory.resolve("e"), NODES));
         podRange = EmbeddedEngine.podRange(settings.directory());
         engine = new EmbeddedEngine(settings);
         engine.start(line -> {});
@@ -60,9 +62,17 @@ final class TestContainerd implements AutoCloseable {
                 .computeIfAbsent(TestContainerd.class, key -> create(), TestContainerd.class);
     }
 
+    /** Returns the shared engine that runs containerd 2. */
+    static TestContainerd newest(ExtensionContext context) {
+        return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL)
+            .computeIfAbsent("containerd 2", key -> create(settings -> settings.withPrograms(NewestEngines.PROGRAMS)), TestContainerd.class);
+    }
+
     static TestContainerd create() {
-        try {
-            return new TestContainerd();
+        return create(UnaryOperator.identity());
+    }
+
+    private static TestContainerd create(UnaryOperator<EngineSettings> programs) { try { return new TestContainerd(programs);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -32,11 +32,17 @@ public final class DockerTestNode implements NodeUnderTest {
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
     private final int number = ThreadLocalRandom.current().nextInt(40 * 16);
     private final String name = "kaptan-it-" + number + "-" + ProcessHandle.current().pid();
-    final DockerEngineClient engine = DockerEngineClient.at(settings(), watchdog);
+    private final String dockerHost;
+    final DockerEngineClient engine;
+
+    DockerTestNode(String dockerHost) {
+        this.dockerHost = dockerHost;
+        this.engine = DockerEngineClient.at(settings(), watchdog);
+    }
 
     /** Skips the test, with a reason, if there is no engine. */
     public static DockerTestNode create() {
-        var node = new DockerTestNode();
+        var node = new DockerTestNode(DOCKER_HOST);
         try {
             node.engine.commands().pingCmd().exec();
         } catch (ContainerRuntimeException e) {
@@ -51,7 +57,7 @@ public final class DockerTestNode implements NodeUnderTest {
     }
 
     DockerSettings settings() {
-        return settings(name, DOCKER_HOST);
+        return settings(name, dockerHost);
     }
 
     DockerSettings settings(String nodeName, String dockerHost) {
