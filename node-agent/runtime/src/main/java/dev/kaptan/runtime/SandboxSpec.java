@@ -17,6 +17,7 @@ import java.util.Map;
  * @param cgroupParent null for the engine's default
  * @param labels extra labels to store with the sandbox
  * @param runtimeHandler the handler from the RuntimeClass; null for the engine's default
+ * @param userNamespace whether its users are mapped to unprivileged IDs of the host (KEP-127)
  */
 public record SandboxSpec(
         PodIdentity pod,
@@ -31,7 +32,7 @@ public record SandboxSpec(
         @Nullable String cgroupParent,
         Map<String, String> sysctls,
         Map<String, String> labels,
-        @Nullable String runtimeHandler) {
+        @Nullable String runtimeHandler, boolean userNamespace) {
 
     public SandboxSpec {
         requireNonNull(pod, "pod");
@@ -75,8 +76,7 @@ public record SandboxSpec(
                 hostPorts,
                 cgroupParent,
                 sysctls,
-                labels,
-                null);
+                labels, null, false);
     }
 
     /** Returns a copy with another runtime handler. */
@@ -93,8 +93,12 @@ public record SandboxSpec(
                 hostPorts,
                 cgroupParent,
                 sysctls,
-                labels,
-                other);
+                labels, other, userNamespace);
+    }
+
+    /** Returns a copy with its own user namespace. */
+    public SandboxSpec withUserNamespace() {
+        return new SandboxSpec(pod, attempt, hostname, hostNetwork, hostPid, hostIpc, shareProcessNamespace, privileged, hostPorts, cgroupParent, sysctls, labels, runtimeHandler, true);
     }
 
     /** Returns a default spec with its own network namespace. */

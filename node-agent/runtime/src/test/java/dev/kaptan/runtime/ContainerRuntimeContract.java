@@ -91,7 +91,17 @@ public abstract class ContainerRuntimeContract {
     }
 
     @Test
-    void neverGivesTwoSandboxesTheSameAddress() {
+    void runsASandboxWithAUserNamespaceOnlyIfItReportsSupport() {
+        runtime.updatePodCidr(podCidr());
+        var spec = SandboxSpec.plain(pod, 0).withUserNamespace();
+        if (runtime.info().handlers().stream().anyMatch(RuntimeHandler::userNamespaces)) {
+            assertThat(runtime.runSandbox(spec)).isNotBlank();
+        } else {
+            assertThatThrownBy(() -> runtime.runSandbox(spec)).hasMessageContaining("runtime does not support user namespaces");
+        }
+    }
+
+    @Test void neverGivesTwoSandboxesTheSameAddress() {
         runtime.updatePodCidr(podCidr());
         for (int i = 0; i < 4; i++) {
             runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("web-" + i), 0));

@@ -36,15 +36,11 @@ public final class SandboxSpecFactory {
     /**
      * Builds the sandbox spec of a Pod.
      *
-     * @throws PodConfigException if the Pod's RuntimeClass is not found, or if the Pod requests a
-     *     user namespace (KEP-127), which is not supported yet
+     * @throws PodConfigException if the Pod's RuntimeClass is not found
      */
     public SandboxSpec of(Pod pod, int attempt) {
         var spec = pod.getSpec();
         var handler = classes.handlerOf(pod);
-        if (Boolean.FALSE.equals(spec.getHostUsers())) {
-            throw noUserNamespace(handler);
-        }
         boolean hostNetwork = PodAccessors.usesHostNetwork(pod);
         return new SandboxSpec(
                 PodAccessors.identity(pod),
@@ -59,17 +55,7 @@ public final class SandboxSpecFactory {
                 null,
                 sysctls(pod),
                 Map.of(),
-                handler);
-    }
-
-    /**
-     * Returns upstream's error for {@code hostUsers: false}. Ignoring the field would be unsafe:
-     * root in the container would be root on the host.
-     */
-    private static PodConfigException noUserNamespace(@Nullable String handler) {
-        var who = handler == null ? "runtime" : "RuntimeClass handler \"" + handler + "\"";
-        return PodConfigException.of(
-                "can't set `spec.hostUsers: false`, " + who + " does not support user namespaces");
+                handler, Boolean.FALSE.equals(spec.getHostUsers()));
     }
 
     /**

@@ -184,10 +184,6 @@ final class NodeObjectFactory {
                         .build();
     }
 
-    /**
-     * Returns the runtime handlers. None reports user namespace support, because the agent does not
-     * implement it.
-     */
     private static List<NodeRuntimeHandler> handlers(ObservedNode observed) {
         return observed.runtime() == null
                 ? List.of()
@@ -195,7 +191,7 @@ final class NodeObjectFactory {
                         .map(found ->
                                 new NodeRuntimeHandler(
                                         new NodeRuntimeHandlerFeatures(
-                                                found.recursiveReadOnlyMounts(), false),
+                                                found.recursiveReadOnlyMounts(), found.userNamespaces()),
                                         found.name()))
                         .toList();
     }

@@ -45,24 +45,14 @@ class SandboxSpecFactoryTest {
                 .hasMessage("runtimeclass.node.k8s.io \"kata\" not found");
     }
 
-    /**
-     * The message is the kubelet's. PodSecurity relaxes its checks for such a Pod, as it is
-     * isolated.
-     */
+    /** PodSecurity relaxes its checks for such a Pod, as it is isolated. */
     @Test
-    void createsNoSandboxWithoutTheRequestedUserNamespace() {
+    void requestsAUserNamespaceOnlyWithoutHostUsers() {
         var pod = of(null);
+        assertThat(specs.of(pod, 0).userNamespace()).isFalse();
         pod.getSpec().setHostUsers(true);
-        assertThat(specs.of(pod, 0).runtimeHandler()).isNull();
+        assertThat(specs.of(pod, 0).userNamespace()).isFalse();
         pod.getSpec().setHostUsers(false);
-        assertThatThrownBy(() -> specs.of(pod, 0))
-                .hasMessage(
-                        "can't set `spec.hostUsers: false`, runtime does not support user"
-                                + " namespaces");
-        pod.getSpec().setRuntimeClassName("gvisor");
-        assertThatThrownBy(() -> specs.of(pod, 0))
-                .hasMessage(
-                        "can't set `spec.hostUsers: false`, RuntimeClass handler \"runsc\" does not"
-                                + " support user namespaces");
+        assertThat(specs.of(pod, 0).userNamespace()).isTrue();
     }
 }

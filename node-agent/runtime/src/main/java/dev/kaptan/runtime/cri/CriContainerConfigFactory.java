@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.cri.api.Cri.CDIDevice;
 import dev.kaptan.cri.api.Cri.ContainerConfig;
 import dev.kaptan.cri.api.Cri.ContainerMetadata;
@@ -84,7 +85,7 @@ final class CriContainerConfigFactory {
         if (spec.stopSignal() != null) {
             config.setStopSignal(signal(spec.stopSignal()));
         }
-        spec.mounts().forEach(mount -> config.addMounts(mount(mount)));
+        spec.mounts().forEach(mount -> config.addMounts(mount(mount, namespaces.getUsernsOptions())));
         spec.devices().forEach(device -> add(config, device));
         return config.build();
     }
@@ -163,9 +164,9 @@ final class CriContainerConfigFactory {
     }
 
     /**
-     * Converts a mount. Rejects a missing host path, which containerd would create as a directory.
+     * Converts a mount. Rejects a missing host path, which containerd would create as a directory. In a user namespace the mount is ID-mapped, so files have the same owners inside as on the host.
      */
-    private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount) {
+    private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount, UserNamespace users) {
         if (!Files.exists(Path.of(mount.hostPath()))) {
             throw ContainerRuntimeException.of(
                     ContainerRuntimeException.Kind.CREATE,
@@ -174,7 +175,7 @@ final class CriContainerConfigFactory {
         return dev.kaptan.cri.api.Cri.Mount.newBuilder()
                 .setHostPath(mount.hostPath())
                 .setContainerPath(mount.containerPath())
-                .setReadonly(mount.readOnly())
+                .addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()).setReadonly(mount.readOnly())
                 .setRecursiveReadOnly(mount.recursiveReadOnly())
                 .setPropagation(
                         switch (mount.propagation()) {

@@ -62,8 +62,8 @@ final class CriRuntimeHandlers {
                 .getRuntimeHandlersList()
                 .stream()
                 .flatMap(found -> {
-                    boolean recursive = found.getFeatures().getRecursiveReadOnlyMounts();
-                    return names(found.getName()).map(name -> new RuntimeHandler(name, recursive));
+                    var features = found.getFeatures();
+                    return names(found.getName()).map(name -> new RuntimeHandler(name, features.getRecursiveReadOnlyMounts(), features.getUserNamespaces()));
                 })
                 .toList();
     }

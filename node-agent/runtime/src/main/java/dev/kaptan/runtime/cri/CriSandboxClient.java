@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.cri.api.Cri.UserNamespace;
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.cri.api.Cri.ListPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.PodSandbox;
 import dev.kaptan.cri.api.Cri.PodSandboxFilter;
@@ -42,6 +44,7 @@ final class CriSandboxClient {
     private final CriSandboxConfigFactory request;
     private final HostPortConflictCheck ports =
             new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
+    private final UserNamespaceAllocator userNamespaces = new UserNamespaceAllocator(() -> listed(PodSandboxFilter.newBuilder()));
     private final InspectionCache<Sandbox> states = new InspectionCache<>(this::inspect);
 
     CriSandboxClient(CriClient criClient, CriSettings settings, CniNetwork network) {
@@ -101,6 +104,7 @@ final class CriSandboxClient {
     }
 
     String run(SandboxSpec spec) {
+UserNamespaceCheck.check(spec, handlers::list);
         if (spec.hostNetwork()) {
             return start(spec);
         }
@@ -154,9 +158,25 @@ final class CriSandboxClient {
     }
 
     private String start(SandboxSpec spec) {
+        if (!spec.userNamespace()) {
+            return start(spec, null);
+        }
+        var users = userNamespaces.choose(spec.pod().uid());
+        String id = start(spec, users);
+        try {
+            userNamespaces.confirm(spec.pod().uid(), users);
+            return id;
+        } catch (ContainerRuntimeException e) {
+            stop(id);
+            remove(id);
+            throw e;
+        }
+    }
+
+    private String start(SandboxSpec spec, @Nullable UserNamespace users) {
         var requested =
                 RunPodSandboxRequest.newBuilder()
-                        .setConfig(request.config(spec))
+                        .setConfig(request.config(spec, users))
                         .setRuntimeHandler(handlers.toEngineName(spec.runtimeHandler()))
                         .build();
         try {

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.cri;
 
+import dev.kaptan.cri.api.Cri.UserNamespace;
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import dev.kaptan.cri.api.Cri.LinuxPodSandboxConfig;
@@ -40,7 +42,12 @@ final class CriSandboxConfigFactory {
         this.cgroup = settings.cgroup() == null ? "" : "/" + settings.cgroup();
     }
 
-    PodSandboxConfig config(SandboxSpec spec) {
+    /**
+     * Builds the CRI configuration of a sandbox.
+     *
+     * @param users its user namespace; null for the host's
+     */
+    PodSandboxConfig config(SandboxSpec spec, @Nullable UserNamespace users) {
         var config =
                 PodSandboxConfig.newBuilder()
                         .setMetadata(
@@ -52,32 +59,31 @@ final class CriSandboxConfigFactory {
                         .setHostname(Objects.requireNonNullElse(spec.hostname(), ""))
                         .setLogDirectory(logs.directory(spec.pod()).toString())
                         .putAllLabels(RuntimeLabels.of(node, spec))
-                        .setLinux(linux(spec));
+                        .setLinux(linux(spec, users));
         spec.hostPorts().forEach(port -> config.addPortMappings(mapping(port)));
         return withConfigAnnotation(config.build());
     }
 
-    private LinuxPodSandboxConfig linux(SandboxSpec spec) {
+    private LinuxPodSandboxConfig linux(SandboxSpec spec, @Nullable UserNamespace users) {
         return LinuxPodSandboxConfig.newBuilder()
                 .setCgroupParent(Objects.requireNonNullElse(spec.cgroupParent(), cgroup))
                 .putAllSysctls(spec.sysctls())
                 .setSecurityContext(
                         LinuxSandboxSecurityContext.newBuilder()
-                                .setNamespaceOptions(namespaces(spec))
+                                .setNamespaceOptions(namespaces(spec, users))
                                 .setReadonlyRootfs(true)
                                 .setPrivileged(spec.privileged()))
                 .build();
     }
 
-    private static NamespaceOption namespaces(SandboxSpec spec) {
-        return NamespaceOption.newBuilder()
+    private static NamespaceOption namespaces(SandboxSpec spec, @Nullable UserNamespace users) { var options = NamespaceOption.newBuilder()
                 .setNetwork(podOrNode(spec.hostNetwork()))
                 .setIpc(podOrNode(spec.hostIpc()))
                 .setPid(
                         spec.hostPid() || spec.shareProcessNamespace()
                                 ? podOrNode(spec.hostPid())
-                                : NamespaceMode.CONTAINER)
-                .build();
+                                : NamespaceMode.CONTAINER);
+return (users == null ? options : options.setUsernsOptions(users)).build();
     }
 
     private static NamespaceMode podOrNode(boolean ofHost) {
@@ -111,6 +117,11 @@ final class CriSandboxConfigFactory {
     /** Returns the host ports of a sandbox; none for a sandbox that Kaptan did not create. */
     static List<dev.kaptan.cri.api.Cri.PortMapping> ports(PodSandbox sandbox) {
         return read(sandbox.getAnnotationsOrDefault(CONFIG, "")).getPortMappingsList();
+    }
+
+    /** Returns the user namespace of a sandbox, which has no mappings if it is the host's. */
+    static UserNamespace userNamespace(PodSandbox sandbox) {
+        return read(sandbox.getAnnotationsOrDefault(CONFIG, "")).getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
     }
 
     private static PodSandboxConfig read(String annotation) {

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.docker;
 
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
@@ -140,6 +141,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public String runSandbox(SandboxSpec spec) {
+UserNamespaceCheck.check(spec, () -> info().handlers());
         return limiter.create(() -> sandboxes.run(spec));
     }
 

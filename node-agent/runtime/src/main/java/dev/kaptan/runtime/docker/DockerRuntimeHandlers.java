@@ -44,8 +44,8 @@ final class DockerRuntimeHandlers {
                         known.put(each.getKey(), supportsRecursiveReadOnly(each.getValue())));
         var handlers = new ArrayList<RuntimeHandler>();
         var usual = info.path("DefaultRuntime").asText();
-        handlers.add(new RuntimeHandler("", known.getOrDefault(usual, false)));
-        known.forEach((name, recursive) -> handlers.add(new RuntimeHandler(name, recursive)));
+        handlers.add(new RuntimeHandler("", known.getOrDefault(usual, false), false));
+        known.forEach((name, recursive) -> handlers.add(new RuntimeHandler(name, recursive, false)));
         return handlers;
     }
 

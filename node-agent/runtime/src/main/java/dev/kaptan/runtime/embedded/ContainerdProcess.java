@@ -42,6 +42,11 @@ final class ContainerdProcess {
         return processesWithOption("--config", files.config().toString()).stream().findFirst();
     }
 
+    /** Returns the parents of the engine's containers. */
+    List<ProcessHandle> shims() {
+        return processesWithOption("-address", files.socket().toString());
+    }
+
     /** Returns the processes that have this option in their command line. */
     static List<ProcessHandle> processesWithOption(String option, String value) {
         var arguments = List.of(option, value);

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.cri.CriSettings;
@@ -122,6 +124,7 @@ public final class EmbeddedEngine {
         try (var lock = DirectoryLock.acquire(files.directory())) {
             var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
+removeUnusedLegacyState();
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
                     RegistryEnvironment.of(System.getenv()).fingerprintComment()
@@ -156,6 +159,14 @@ public final class EmbeddedEngine {
         new RegistryHostsWriter(settings.registries()).write(files.registries());
         link(files.iptables(), engineBinaries.iptables());
         link(files.ctr(), engineBinaries.ctr());
+    }
+
+    /** Without containerd and its shims, as after a reboot, the state describes nothing. */
+    private void removeUnusedLegacyState() throws IOException {
+        if (Files.exists(files.legacyState()) && process.find().isEmpty() && process.shims().isEmpty()) {
+            HostMounts.detachBelow(files.legacyState());
+            FileTrees.delete(files.legacyState());
+        }
     }
 
     /** Writes a file that may contain registry passwords. */

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import java.nio.file.Files;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
@@ -80,7 +81,15 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("root");
     }
 
+    /**
+     * Returns the directory in which containerd mounts root file systems. It is outside the private data directory, because the unprivileged root of a user namespace must reach it. An engine that already has it inside keeps it there, or it would lose its running containers.
+     */
     Path state() {
+        return Files.isDirectory(legacyState()) ? legacyState() : Path.of("/run", bridge());
+    }
+
+    /** Returns where earlier builds kept the {@link #state}. */
+    Path legacyState() {
         return directory.resolve("state");
     }
 

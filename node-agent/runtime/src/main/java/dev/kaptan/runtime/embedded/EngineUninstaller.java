@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import java.util.regex.Pattern;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
@@ -20,6 +21,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
 
     private static final Path CNI_STATE = Path.of("/var/lib/cni");
     private static final Path SHIMS = Path.of("/run/containerd");
+    private static final Pattern SHIM_SOCKET = Pattern.compile(SHIMS + "/s/\\p{XDigit}+");
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
     /** The containerd namespace of CRI containers. */
@@ -47,7 +49,9 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         new ContainerdProcess(files).stop();
         killContainers();
         removeShimSockets();
-        HostMounts.detachBelow(files.directory());
+        HostMounts.detachBelow(files.state());
+FileTrees.delete(files.state());
+HostMounts.detachBelow(files.directory());
         removeNetwork();
         removeCgroups();
         PodCidrAllocator.ofHost().release(files);
@@ -57,7 +61,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     /** Kills each shim together with its descendants, because containers outlive a killed shim. */
     private void killContainers() {
         var processes =
-                ContainerdProcess.processesWithOption("-address", files.socket().toString())
+                new ContainerdProcess(files).shims()
                         .stream()
                         .flatMap(shim -> Stream.concat(shim.descendants(), Stream.of(shim)))
                         .toList();
@@ -65,20 +69,13 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         processes.forEach(ContainerdProcess::awaitExit);
     }
 
-    /**
-     * Deletes this engine's shim sockets, which are outside its directory, using each task's {@code
-     * address} file.
-     */
+    /** Deletes this engine's shim sockets, which are outside its directory. A task names its socket in {@code address}, or since containerd 2 in {@code bootstrap.json}. */
     private void removeShimSockets() throws IOException {
         var tasks = files.state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
         for (var task : children(tasks)) {
-            var address = task.resolve("address");
-            if (Files.exists(address)) {
-                var socket = Files.readString(address).replaceFirst("^unix://", "");
-                if (socket.startsWith(SHIMS + "/")) {
-                    Files.deleteIfExists(Path.of(socket));
-                }
-            }
+            for (var file : List.of(task.resolve("address"), task.resolve("bootstrap.json"))) {
+ var socket = SHIM_SOCKET.matcher(Files.exists(file) ? Files.readString(file) : "");
+ if (socket.find()) { Files.deleteIfExists(Path.of(socket.group())); } }
         }
         removeIfEmpty(SHIMS.resolve("s"));
         removeIfEmpty(SHIMS);

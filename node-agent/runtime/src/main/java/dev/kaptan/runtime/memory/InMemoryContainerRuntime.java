@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.memory;
 
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupCounters;
 import dev.kaptan.runtime.Container;
@@ -141,7 +142,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 cpus,
                 memoryBytes,
                 EnumSet.complementOf(EnumSet.of(RuntimeFeature.CDI)),
-                List.of(new RuntimeHandler("", true)));
+                List.of(new RuntimeHandler("", true, false)));
     }
 
     @Override
@@ -167,6 +168,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     @Override
     public String runSandbox(SandboxSpec spec) {
+UserNamespaceCheck.check(spec, () -> info().handlers());
         checkAvailable();
         String id = nextId();
         sandboxes.run(id, spec, clock.instant());

@@ -27,9 +27,9 @@ class DockerApi144Test {
                 """;
         assertThat(DockerRuntimeHandlers.of(JSON.readTree(info)))
                 .containsExactly(
-                        new RuntimeHandler("", true),
-                        new RuntimeHandler("runc", true),
-                        new RuntimeHandler("runsc", false));
+                        new RuntimeHandler("", true, false),
+                        new RuntimeHandler("runc", true, false),
+                        new RuntimeHandler("runsc", false, false));
     }
 
     private static String options(Mount mount) throws JsonProcessingException {

@@ -1,5 +1,8 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.NeedsNewestEngines;
+import dev.kaptan.runtime.NewestEngines;
+import dev.kaptan.service.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.runtime.SandboxSpec;
@@ -93,8 +96,34 @@ class EmbeddedEngineIT {
     }
 
     @Test
-    void runsAHelloPodThatOutlivesTheEngine() throws Exception {
+    void movesTheStateOfAnEarlierBuildOnlyWhileNothingUsesIt() throws Exception {
+        var files = new EngineDirectoryLayout(engineDirectory());
         var engine = engine("node-1");
+        engine.start(line -> {});
+        var current = files.state();
+        Files.createDirectory(files.legacyState());
+        engine.start(line -> {});
+        assertThat(files.legacyState()).isNotEmptyDirectory();
+
+        engine.stop();
+        engine.start(line -> {});
+        assertThat(files.legacyState()).doesNotExist();
+        assertThat(files.config()).content().contains(current.toString());
+    }
+
+    @Test
+    void runsAHelloPodThatOutlivesTheEngine() throws Exception {
+        runHelloPodAndRemove(engine("node-1"));
+    }
+
+    @Test
+    @NeedsNewestEngines
+    void runsAHelloPodThatOutlivesContainerd2() throws Exception {
+        var settings = EngineSettings.of(engineDirectory(), List.of("node-1"));
+        runHelloPodAndRemove(new EmbeddedEngine(settings.withPrograms(NewestEngines.PROGRAMS)));
+    }
+
+    private void runHelloPodAndRemove(EmbeddedEngine engine) throws Exception {
         engine.start(line -> {});
         var range = EmbeddedEngine.podRange(engineDirectory());
         var logs = directory.resolve("logs");
@@ -115,8 +144,22 @@ class EmbeddedEngineIT {
             assertThat(engine.isRunning()).isFalse();
             assertThat(page(address)).contains("Hello from ");
         }
-        EmbeddedEngine.remove(engineDirectory());
-        assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
+var files = new EngineDirectoryLayout(engineDirectory());
+var sockets = shimSockets(files);
+assertThat(sockets).isNotEmpty().allMatch(Files::exists);
+EmbeddedEngine.remove(engineDirectory());
+assertThat(sockets).noneMatch(Files::exists);
+assertThat(files.state()).doesNotExist();
+assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
+    }
+
+    /** A shim names its socket after a hash of the engine's socket, the namespace and its ID. */
+    private static List<Path> shimSockets(EngineDirectoryLayout files) {
+        return new ContainerdProcess(files).shims().stream()
+            .map(shim -> List.of(shim.info().arguments().orElseThrow()))
+            .map(arguments -> arguments.get(arguments.indexOf("-id") + 1))
+            .map(id -> Path.of("/run/containerd/s", Sha256.hex(files.socket() + "/k8s.io/" + id)))
+            .toList();
     }
 
     private static List<Path> cgroups(String name) throws IOException {
