@@ -30,6 +30,11 @@ final class EngineSetupErrors {
                                 .formatted(packages.description(), apt.reason()));
     }
 
+    static ContainerRuntimeException notFetched(ReleaseArchive archive, IOException e, Path directory) {
+        return isDiskFull(e) ? diskFull(directory)
+            : unavailable("a container engine cannot be fetched from %s (%s): retrying until the server responds".formatted(archive.address(), describe(e)));
+    }
+
     static void requireUnpacked(ProcessResult unpacking, Path directory) {
         if (!unpacking.succeeded()) {
             throw isDiskFull(unpacking)
