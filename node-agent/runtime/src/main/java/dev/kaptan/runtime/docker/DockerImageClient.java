@@ -62,8 +62,8 @@ final class DockerImageClient {
         return values == null ? Stream.empty() : Arrays.stream(values);
     }
 
-    private static List<String> named(Stream<String> references) {
-        return references.filter(reference -> !reference.contains("<none>")).toList();
+    /** Docker reports short names, and Podman full ones. */
+    private static List<String> named(Stream<String> references) { return references.filter(reference -> !reference.contains("<none>")).map(ImageReference::familiar).toList();
     }
 
     @Nullable Image find(String reference) {

@@ -26,6 +26,7 @@ final class DockerLogReader {
     private static final int MARGIN = 16;
 
     private final DockerEngineClient engine;
+    private volatile @Nullable Boolean podman;
 
     DockerLogReader(DockerEngineClient engine) {
         this.engine = engine;
@@ -51,7 +52,9 @@ final class DockerLogReader {
     private void write(String id, boolean tty, DockerLogQuery query, LimitingLogSink sink)
             throws IOException {
         var lines = new LineJoiningLogSink(sink, query.timestamps());
-        if (query.follow()) {
+        if (isPodman()) {
+writePodmanLog(id, query, lines);
+} else if (query.follow()) {
             follow(id, tty, query.from(tailStart(id, tty, query)), lines);
         } else if (query.tail() != null) {
             tail(id, tty, query, lines);
@@ -61,6 +64,37 @@ final class DockerLogReader {
             try (EngineStream stream = open(id, query)) {
                 DockerStreamDemultiplexer.copy(stream.in(), tty, sink);
             }
+        }
+    }
+
+    private boolean isPodman() {
+        var known = podman;
+        if (known == null) {
+            var version = engine.http().call("GET", "/version", null);
+            DockerExceptionTranslator.check(Kind.OTHER, version);
+            known = engine.tree(version).findValuesAsText("Name").contains("Podman Engine");
+            podman = known;
+        }
+        return known;
+    }
+
+    /**
+     * Podman's timestamps are whole seconds, so they do not identify a message, and its {@code tail} mixes up long lines. One read therefore counts the lines, and a second skips them.
+     */
+    private void writePodmanLog(String id, DockerLogQuery query, LogSink sink) throws IOException {
+        var all = query.from(query.since());
+        Long tail = query.tail();
+        var counter = new LineSkippingLogSink(sink, Long.MAX_VALUE);
+        if (tail != null) {
+            copyPodmanLog(id, all.withoutFollowing(), counter);
+        }
+        copyPodmanLog(id, all, new LineSkippingLogSink(sink, tail == null ? 0 : counter.lines() - tail));
+    }
+
+    /** Uses Podman's own endpoint, which frames the messages of a terminal too. */
+    private void copyPodmanLog(String id, DockerLogQuery query, LogSink sink) throws IOException {
+        try (EngineStream stream = open("/libpod" + query.withTimestamps().target(id))) {
+            DockerStreamDemultiplexer.copy(stream.in(), false, sink);
         }
     }
 
@@ -137,8 +171,12 @@ final class DockerLogReader {
     }
 
     private EngineStream open(String id, DockerLogQuery query) {
+        return open(query.target(id));
+    }
+
+    private EngineStream open(String target) {
         return DockerExceptionTranslator.translated(
-                Kind.OTHER, () -> engine.http().stream("GET", query.target(id)));
+                Kind.OTHER, () -> engine.http().stream("GET", target));
     }
 
     private static ContainerRuntimeException connectionLost(IOException e)

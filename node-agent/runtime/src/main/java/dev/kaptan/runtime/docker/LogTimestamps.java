@@ -22,8 +22,13 @@ final class LogTimestamps {
         return Instant.parse(new String(message, 0, LENGTH - 1, StandardCharsets.US_ASCII));
     }
 
+    /** Also accepts Podman's shorter timestamps. */
     static byte[] stripTimestamp(byte[] message) {
-        return Arrays.copyOfRange(message, LENGTH, message.length);
+        int space = 0;
+        while (space < message.length - 1 && message[space] != ' ') {
+            space++;
+        }
+        return Arrays.copyOfRange(message, space + 1, message.length);
     }
 
     /** Returns false for a partial line that continues in the next message of its stream. */
