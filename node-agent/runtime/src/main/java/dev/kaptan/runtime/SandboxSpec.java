@@ -32,7 +32,8 @@ public record SandboxSpec(
         @Nullable String cgroupParent,
         Map<String, String> sysctls,
         Map<String, String> labels,
-        @Nullable String runtimeHandler, boolean userNamespace) {
+        @Nullable String runtimeHandler,
+        boolean userNamespace) {
 
     public SandboxSpec {
         requireNonNull(pod, "pod");
@@ -76,7 +77,9 @@ public record SandboxSpec(
                 hostPorts,
                 cgroupParent,
                 sysctls,
-                labels, null, false);
+                labels,
+                null,
+                false);
     }
 
     /** Returns a copy with another runtime handler. */
@@ -93,12 +96,28 @@ public record SandboxSpec(
                 hostPorts,
                 cgroupParent,
                 sysctls,
-                labels, other, userNamespace);
+                labels,
+                other,
+                userNamespace);
     }
 
     /** Returns a copy with its own user namespace. */
     public SandboxSpec withUserNamespace() {
-        return new SandboxSpec(pod, attempt, hostname, hostNetwork, hostPid, hostIpc, shareProcessNamespace, privileged, hostPorts, cgroupParent, sysctls, labels, runtimeHandler, true);
+        return new SandboxSpec(
+                pod,
+                attempt,
+                hostname,
+                hostNetwork,
+                hostPid,
+                hostIpc,
+                shareProcessNamespace,
+                privileged,
+                hostPorts,
+                cgroupParent,
+                sysctls,
+                labels,
+                runtimeHandler,
+                true);
     }
 
     /** Returns a default spec with its own network namespace. */

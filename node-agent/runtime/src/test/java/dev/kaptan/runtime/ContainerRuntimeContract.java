@@ -97,11 +97,13 @@ public abstract class ContainerRuntimeContract {
         if (runtime.info().handlers().stream().anyMatch(RuntimeHandler::userNamespaces)) {
             assertThat(runtime.runSandbox(spec)).isNotBlank();
         } else {
-            assertThatThrownBy(() -> runtime.runSandbox(spec)).hasMessageContaining("runtime does not support user namespaces");
+            assertThatThrownBy(() -> runtime.runSandbox(spec))
+                    .hasMessageContaining("runtime does not support user namespaces");
         }
     }
 
-    @Test void neverGivesTwoSandboxesTheSameAddress() {
+    @Test
+    void neverGivesTwoSandboxesTheSameAddress() {
         runtime.updatePodCidr(podCidr());
         for (int i = 0; i < 4; i++) {
             runtime.runSandbox(SandboxSpec.plain(TestSpecs.pod("web-" + i), 0));

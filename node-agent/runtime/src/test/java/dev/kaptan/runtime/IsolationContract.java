@@ -39,7 +39,9 @@ public abstract class IsolationContract {
     protected abstract NodeUnderTest node();
 
     /** Returns the ID of a process in the namespaces that the engine regards as the host's. */
-    protected long hostProcess() { return ProcessHandle.current().pid(); }
+    protected long hostProcess() {
+        return ProcessHandle.current().pid();
+    }
 
     @BeforeEach
     final void open() {
@@ -391,7 +393,8 @@ public abstract class IsolationContract {
         for (String namespace : List.of("net", "pid", "ipc")) {
             String inside = sh(id, "readlink /proc/self/ns/" + namespace).strip();
             String outside =
-                    Files.readSymbolicLink(Path.of("/proc/" + hostProcess(), "ns", namespace)).toString();
+                    Files.readSymbolicLink(Path.of("/proc/" + hostProcess(), "ns", namespace))
+                            .toString();
             assertThat(inside).isEqualTo(outside);
         }
     }

@@ -8,7 +8,11 @@ import java.nio.file.Path;
 /** The newest Docker, containerd and runc of Debian's releases, from tools/install-test-tools. */
 public final class NewestEngines {
 
-    public static final Path PROGRAMS = Path.of(System.getenv().getOrDefault("KAPTAN_TEST_ENGINES", "/usr/local/lib/kaptan-test/engines"));
+    public static final Path PROGRAMS =
+            Path.of(
+                    System.getenv()
+                            .getOrDefault(
+                                    "KAPTAN_TEST_ENGINES", "/usr/local/lib/kaptan-test/engines"));
 
     private NewestEngines() {}
 

@@ -55,7 +55,8 @@ public final class SandboxSpecFactory {
                 null,
                 sysctls(pod),
                 Map.of(),
-                handler, Boolean.FALSE.equals(spec.getHostUsers()));
+                handler,
+                Boolean.FALSE.equals(spec.getHostUsers()));
     }
 
     /**

@@ -191,7 +191,8 @@ final class NodeObjectFactory {
                         .map(found ->
                                 new NodeRuntimeHandler(
                                         new NodeRuntimeHandlerFeatures(
-                                                found.recursiveReadOnlyMounts(), found.userNamespaces()),
+                                                found.recursiveReadOnlyMounts(),
+                                                found.userNamespaces()),
                                         found.name()))
                         .toList();
     }

@@ -37,7 +37,9 @@ class NodeObjectFactoryTest {
                     4,
                     3L << 30,
                     Set.of(),
-                    List.of(new RuntimeHandler("", true, false), new RuntimeHandler("runsc", false, true)));
+                    List.of(
+                            new RuntimeHandler("", true, false),
+                            new RuntimeHandler("runsc", false, true)));
 
     private static final Map<String, Long> PAGES = Map.of("hugepages-2Mi", 0L, "hugepages-1Gi", 0L);
 
@@ -88,7 +90,9 @@ class NodeObjectFactoryTest {
     void reportsRuntimeHandlers() {
         var handlers = status(1).getRuntimeHandlers();
         assertThat(handlers).extracting(NodeRuntimeHandler::getName).containsExactly("", "runsc");
-assertThat(handlers).extracting(each -> each.getFeatures().getUserNamespaces()).containsExactly(false, true);
+        assertThat(handlers)
+                .extracting(each -> each.getFeatures().getUserNamespaces())
+                .containsExactly(false, true);
         assertThat(handlers)
                 .extracting(each -> each.getFeatures().getRecursiveReadOnlyMounts())
                 .containsExactly(true, false);

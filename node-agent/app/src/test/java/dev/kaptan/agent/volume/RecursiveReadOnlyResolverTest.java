@@ -28,7 +28,9 @@ class RecursiveReadOnlyResolverTest {
                     1,
                     1,
                     Set.of(),
-                    List.of(new RuntimeHandler("", true, false), new RuntimeHandler("runsc", false, false)));
+                    List.of(
+                            new RuntimeHandler("", true, false),
+                            new RuntimeHandler("runsc", false, false)));
 
     private static boolean resolve(
             String runtimeClass, boolean readOnly, String propagation, String mode) {

@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.cri.api.Cri.CDIDevice;
 import dev.kaptan.cri.api.Cri.ContainerConfig;
 import dev.kaptan.cri.api.Cri.ContainerMetadata;
@@ -14,6 +13,7 @@ import dev.kaptan.cri.api.Cri.NamespaceMode;
 import dev.kaptan.cri.api.Cri.NamespaceOption;
 import dev.kaptan.cri.api.Cri.PodSandboxConfig;
 import dev.kaptan.cri.api.Cri.Signal;
+import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerSpec;
@@ -85,7 +85,8 @@ final class CriContainerConfigFactory {
         if (spec.stopSignal() != null) {
             config.setStopSignal(signal(spec.stopSignal()));
         }
-        spec.mounts().forEach(mount -> config.addMounts(mount(mount, namespaces.getUsernsOptions())));
+        spec.mounts()
+                .forEach(mount -> config.addMounts(mount(mount, namespaces.getUsernsOptions())));
         spec.devices().forEach(device -> add(config, device));
         return config.build();
     }
@@ -164,7 +165,9 @@ final class CriContainerConfigFactory {
     }
 
     /**
-     * Converts a mount. Rejects a missing host path, which containerd would create as a directory. In a user namespace the mount is ID-mapped, so files have the same owners inside as on the host.
+     * Converts a mount. Rejects a missing host path, which containerd would create as a directory.
+     * In a user namespace the mount is ID-mapped, so files have the same owners inside as on the
+     * host.
      */
     private static dev.kaptan.cri.api.Cri.Mount mount(Mount mount, UserNamespace users) {
         if (!Files.exists(Path.of(mount.hostPath()))) {
@@ -175,7 +178,9 @@ final class CriContainerConfigFactory {
         return dev.kaptan.cri.api.Cri.Mount.newBuilder()
                 .setHostPath(mount.hostPath())
                 .setContainerPath(mount.containerPath())
-                .addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()).setReadonly(mount.readOnly())
+                .addAllUidMappings(users.getUidsList())
+                .addAllGidMappings(users.getGidsList())
+                .setReadonly(mount.readOnly())
                 .setRecursiveReadOnly(mount.recursiveReadOnly())
                 .setPropagation(
                         switch (mount.propagation()) {

@@ -63,7 +63,12 @@ final class CriRuntimeHandlers {
                 .stream()
                 .flatMap(found -> {
                     var features = found.getFeatures();
-                    return names(found.getName()).map(name -> new RuntimeHandler(name, features.getRecursiveReadOnlyMounts(), features.getUserNamespaces()));
+                    return names(found.getName())
+                            .map(name ->
+                                    new RuntimeHandler(
+                                            name,
+                                            features.getRecursiveReadOnlyMounts(),
+                                            features.getUserNamespaces()));
                 })
                 .toList();
     }

@@ -1,7 +1,5 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.cri.api.Cri.UserNamespace;
-import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.cri.api.Cri.ListPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.PodSandbox;
 import dev.kaptan.cri.api.Cri.PodSandboxFilter;
@@ -11,6 +9,7 @@ import dev.kaptan.cri.api.Cri.PodSandboxStatusRequest;
 import dev.kaptan.cri.api.Cri.RemovePodSandboxRequest;
 import dev.kaptan.cri.api.Cri.RunPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.StopPodSandboxRequest;
+import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
@@ -18,6 +17,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.adapter.InspectionCache;
 import dev.kaptan.runtime.adapter.InspectionCache.ListedState;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.runtime.cri.network.CniNetwork;
 
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,8 @@ final class CriSandboxClient {
     private final CriSandboxConfigFactory request;
     private final HostPortConflictCheck ports =
             new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
-    private final UserNamespaceAllocator userNamespaces = new UserNamespaceAllocator(() -> listed(PodSandboxFilter.newBuilder()));
+    private final UserNamespaceAllocator userNamespaces =
+            new UserNamespaceAllocator(() -> listed(PodSandboxFilter.newBuilder()));
     private final InspectionCache<Sandbox> states = new InspectionCache<>(this::inspect);
 
     CriSandboxClient(CriClient criClient, CriSettings settings, CniNetwork network) {
@@ -104,7 +105,7 @@ final class CriSandboxClient {
     }
 
     String run(SandboxSpec spec) {
-UserNamespaceCheck.check(spec, handlers::list);
+        UserNamespaceCheck.check(spec, handlers::list);
         if (spec.hostNetwork()) {
             return start(spec);
         }

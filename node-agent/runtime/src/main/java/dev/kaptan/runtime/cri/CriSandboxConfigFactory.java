@@ -1,7 +1,5 @@
 package dev.kaptan.runtime.cri;
 
-import dev.kaptan.cri.api.Cri.UserNamespace;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import dev.kaptan.cri.api.Cri.LinuxPodSandboxConfig;
@@ -13,11 +11,14 @@ import dev.kaptan.cri.api.Cri.PodSandboxConfig;
 import dev.kaptan.cri.api.Cri.PodSandboxMetadata;
 import dev.kaptan.cri.api.Cri.PodSandboxStatus;
 import dev.kaptan.cri.api.Cri.Protocol;
+import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.PortMapping;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.cri.log.LogFiles;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Base64;
 import java.util.List;
@@ -76,14 +77,16 @@ final class CriSandboxConfigFactory {
                 .build();
     }
 
-    private static NamespaceOption namespaces(SandboxSpec spec, @Nullable UserNamespace users) { var options = NamespaceOption.newBuilder()
-                .setNetwork(podOrNode(spec.hostNetwork()))
-                .setIpc(podOrNode(spec.hostIpc()))
-                .setPid(
-                        spec.hostPid() || spec.shareProcessNamespace()
-                                ? podOrNode(spec.hostPid())
-                                : NamespaceMode.CONTAINER);
-return (users == null ? options : options.setUsernsOptions(users)).build();
+    private static NamespaceOption namespaces(SandboxSpec spec, @Nullable UserNamespace users) {
+        var options =
+                NamespaceOption.newBuilder()
+                        .setNetwork(podOrNode(spec.hostNetwork()))
+                        .setIpc(podOrNode(spec.hostIpc()))
+                        .setPid(
+                                spec.hostPid() || spec.shareProcessNamespace()
+                                        ? podOrNode(spec.hostPid())
+                                        : NamespaceMode.CONTAINER);
+        return (users == null ? options : options.setUsernsOptions(users)).build();
     }
 
     private static NamespaceMode podOrNode(boolean ofHost) {
@@ -121,7 +124,11 @@ return (users == null ? options : options.setUsernsOptions(users)).build();
 
     /** Returns the user namespace of a sandbox, which has no mappings if it is the host's. */
     static UserNamespace userNamespace(PodSandbox sandbox) {
-        return read(sandbox.getAnnotationsOrDefault(CONFIG, "")).getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
+        return read(sandbox.getAnnotationsOrDefault(CONFIG, ""))
+                .getLinux()
+                .getSecurityContext()
+                .getNamespaceOptions()
+                .getUsernsOptions();
     }
 
     private static PodSandboxConfig read(String annotation) {

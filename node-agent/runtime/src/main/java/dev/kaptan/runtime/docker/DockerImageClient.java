@@ -63,7 +63,11 @@ final class DockerImageClient {
     }
 
     /** Docker reports short names, and Podman full ones. */
-    private static List<String> named(Stream<String> references) { return references.filter(reference -> !reference.contains("<none>")).map(ImageReference::familiar).toList();
+    private static List<String> named(Stream<String> references) {
+        return references
+                .filter(reference -> !reference.contains("<none>"))
+                .map(ImageReference::familiar)
+                .toList();
     }
 
     @Nullable Image find(String reference) {

@@ -53,8 +53,8 @@ final class DockerLogReader {
             throws IOException {
         var lines = new LineJoiningLogSink(sink, query.timestamps());
         if (isPodman()) {
-writePodmanLog(id, query, lines);
-} else if (query.follow()) {
+            writePodmanLog(id, query, lines);
+        } else if (query.follow()) {
             follow(id, tty, query.from(tailStart(id, tty, query)), lines);
         } else if (query.tail() != null) {
             tail(id, tty, query, lines);
@@ -79,7 +79,8 @@ writePodmanLog(id, query, lines);
     }
 
     /**
-     * Podman's timestamps are whole seconds, so they do not identify a message, and its {@code tail} mixes up long lines. One read therefore counts the lines, and a second skips them.
+     * Podman's timestamps are whole seconds, so they do not identify a message, and its {@code
+     * tail} mixes up long lines. One read therefore counts the lines, and a second skips them.
      */
     private void writePodmanLog(String id, DockerLogQuery query, LogSink sink) throws IOException {
         var all = query.from(query.since());
@@ -88,7 +89,8 @@ writePodmanLog(id, query, lines);
         if (tail != null) {
             copyPodmanLog(id, all.withoutFollowing(), counter);
         }
-        copyPodmanLog(id, all, new LineSkippingLogSink(sink, tail == null ? 0 : counter.lines() - tail));
+        copyPodmanLog(
+                id, all, new LineSkippingLogSink(sink, tail == null ? 0 : counter.lines() - tail));
     }
 
     /** Uses Podman's own endpoint, which frames the messages of a terminal too. */

@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.docker;
 
-import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
@@ -23,6 +22,7 @@ import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
 import dev.kaptan.runtime.adapter.RuntimeCallLimiter;
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.runtime.docker.network.DefaultBridgeNetwork;
 import dev.kaptan.runtime.docker.network.DockerBridgeProvisioner;
 import dev.kaptan.runtime.docker.network.DockerPodNetwork;
@@ -141,7 +141,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public String runSandbox(SandboxSpec spec) {
-UserNamespaceCheck.check(spec, () -> info().handlers());
+        UserNamespaceCheck.check(spec, () -> info().handlers());
         return limiter.create(() -> sandboxes.run(spec));
     }
 

@@ -45,7 +45,8 @@ final class DockerRuntimeHandlers {
         var handlers = new ArrayList<RuntimeHandler>();
         var usual = info.path("DefaultRuntime").asText();
         handlers.add(new RuntimeHandler("", known.getOrDefault(usual, false), false));
-        known.forEach((name, recursive) -> handlers.add(new RuntimeHandler(name, recursive, false)));
+        known.forEach(
+                (name, recursive) -> handlers.add(new RuntimeHandler(name, recursive, false)));
         return handlers;
     }
 

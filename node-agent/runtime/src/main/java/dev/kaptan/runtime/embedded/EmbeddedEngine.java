@@ -1,12 +1,12 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.host.FileTrees;
-import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.runtime.host.HostMounts;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -124,7 +124,7 @@ public final class EmbeddedEngine {
         try (var lock = DirectoryLock.acquire(files.directory())) {
             var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
-removeUnusedLegacyState();
+            removeUnusedLegacyState();
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
                     RegistryEnvironment.of(System.getenv()).fingerprintComment()
@@ -163,7 +163,9 @@ removeUnusedLegacyState();
 
     /** Without containerd and its shims, as after a reboot, the state describes nothing. */
     private void removeUnusedLegacyState() throws IOException {
-        if (Files.exists(files.legacyState()) && process.find().isEmpty() && process.shims().isEmpty()) {
+        if (Files.exists(files.legacyState())
+                && process.find().isEmpty()
+                && process.shims().isEmpty()) {
             HostMounts.detachBelow(files.legacyState());
             FileTrees.delete(files.legacyState());
         }

@@ -1,10 +1,10 @@
 package dev.kaptan.runtime.embedded;
 
-import java.nio.file.Files;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.zip.CRC32;
@@ -82,7 +82,9 @@ record EngineDirectoryLayout(Path directory) {
     }
 
     /**
-     * Returns the directory in which containerd mounts root file systems. It is outside the private data directory, because the unprivileged root of a user namespace must reach it. An engine that already has it inside keeps it there, or it would lose its running containers.
+     * Returns the directory in which containerd mounts root file systems. It is outside the private
+     * data directory, because the unprivileged root of a user namespace must reach it. An engine
+     * that already has it inside keeps it there, or it would lose its running containers.
      */
     Path state() {
         return Files.isDirectory(legacyState()) ? legacyState() : Path.of("/run", bridge());

@@ -1,17 +1,18 @@
 package dev.kaptan.runtime.embedded;
 
-import java.time.Duration;
-import java.util.List;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.host.FileTrees;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Finds the embedded engine's programs in Kaptan's programs directory or on the host. If they are
- * missing, downloads them with apt or else from release archives, and creates that directory atomically.
+ * missing, downloads them with apt or else from release archives, and creates that directory
+ * atomically.
  */
 final class EngineInstaller {
 
@@ -39,7 +40,9 @@ final class EngineInstaller {
 
     private EngineBinaries install() {
         if (!AptPackageFetcher.available()) {
-return installReleases(ReleaseArchive.pinned(GoArchitectures.architecture(System.getProperty("os.arch"))));
+            return installReleases(
+                    ReleaseArchive.pinned(
+                            GoArchitectures.architecture(System.getProperty("os.arch"))));
         }
         return install((fetched, scratch) ->
                 new AptPackageFetcher(fetched, progress).unpackInto(scratch, settings.programs()));
@@ -48,10 +51,14 @@ return installReleases(ReleaseArchive.pinned(GoArchitectures.architecture(System
     /** No project publishes a binary of iptables, so the host must have it. */
     private EngineBinaries installReleases(List<ReleaseArchive> archives) {
         if (archives.isEmpty()) {
-            throw EngineSetupErrors.unavailable("there is no container engine: install Docker; or containerd, runc, the CNI plugins and iptables, which Kaptan runs by itself");
+            throw EngineSetupErrors.unavailable(
+                    "there is no container engine: install Docker; or containerd, runc, the CNI"
+                            + " plugins and iptables, which Kaptan runs by itself");
         }
         if (!EngineBinaries.hostHasIptables()) {
-            throw EngineSetupErrors.unavailable("there is no container engine: install Docker; or iptables, and Kaptan downloads the rest");
+            throw EngineSetupErrors.unavailable(
+                    "there is no container engine: install Docker; or iptables, and Kaptan"
+                            + " downloads the rest");
         }
         var downloader = new HttpDownloader(System.getenv(), DOWNLOAD_PATIENCE);
         return install(new ReleaseArchiveFetcher(archives, downloader, progress));

@@ -30,9 +30,13 @@ final class EngineSetupErrors {
                                 .formatted(packages.description(), apt.reason()));
     }
 
-    static ContainerRuntimeException notFetched(ReleaseArchive archive, IOException e, Path directory) {
-        return isDiskFull(e) ? diskFull(directory)
-            : unavailable("a container engine cannot be fetched from %s (%s): retrying until the server responds".formatted(archive.address(), describe(e)));
+    static ContainerRuntimeException notFetched(
+            ReleaseArchive archive, IOException e, Path directory) {
+        return isDiskFull(e)
+                ? diskFull(directory)
+                : unavailable(
+                        "a container engine cannot be fetched from %s (%s): retrying until the server responds"
+                                .formatted(archive.address(), describe(e)));
     }
 
     static void requireUnpacked(ProcessResult unpacking, Path directory) {

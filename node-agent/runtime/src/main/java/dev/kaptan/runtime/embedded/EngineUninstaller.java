@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.embedded;
 
-import java.util.regex.Pattern;
 import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +50,8 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         killContainers();
         removeShimSockets();
         HostMounts.detachBelow(files.state());
-FileTrees.delete(files.state());
-HostMounts.detachBelow(files.directory());
+        FileTrees.delete(files.state());
+        HostMounts.detachBelow(files.directory());
         removeNetwork();
         removeCgroups();
         PodCidrAllocator.ofHost().release(files);
@@ -61,21 +61,27 @@ HostMounts.detachBelow(files.directory());
     /** Kills each shim together with its descendants, because containers outlive a killed shim. */
     private void killContainers() {
         var processes =
-                new ContainerdProcess(files).shims()
-                        .stream()
-                        .flatMap(shim -> Stream.concat(shim.descendants(), Stream.of(shim)))
-                        .toList();
+                new ContainerdProcess(files)
+                        .shims().stream()
+                                .flatMap(shim -> Stream.concat(shim.descendants(), Stream.of(shim)))
+                                .toList();
         processes.forEach(ProcessHandle::destroyForcibly);
         processes.forEach(ContainerdProcess::awaitExit);
     }
 
-    /** Deletes this engine's shim sockets, which are outside its directory. A task names its socket in {@code address}, or since containerd 2 in {@code bootstrap.json}. */
+    /**
+     * Deletes this engine's shim sockets, which are outside its directory. A task names its socket
+     * in {@code address}, or since containerd 2 in {@code bootstrap.json}.
+     */
     private void removeShimSockets() throws IOException {
         var tasks = files.state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
         for (var task : children(tasks)) {
             for (var file : List.of(task.resolve("address"), task.resolve("bootstrap.json"))) {
- var socket = SHIM_SOCKET.matcher(Files.exists(file) ? Files.readString(file) : "");
- if (socket.find()) { Files.deleteIfExists(Path.of(socket.group())); } }
+                var socket = SHIM_SOCKET.matcher(Files.exists(file) ? Files.readString(file) : "");
+                if (socket.find()) {
+                    Files.deleteIfExists(Path.of(socket.group()));
+                }
+            }
         }
         removeIfEmpty(SHIMS.resolve("s"));
         removeIfEmpty(SHIMS);

@@ -41,17 +41,26 @@ record HttpDownloader(Map<String, String> environment, Duration patience) {
                 return;
             }
             var location = response.headers().firstValue("Location");
-            next = next.resolve(location.orElseThrow(() -> new IOException("status " + response.statusCode())));
+            next =
+                    next.resolve(
+                            location.orElseThrow(
+                                    () -> new IOException("status " + response.statusCode())));
         }
         throw new IOException("too many redirects");
     }
 
-    private HttpResponse<Path> get(URI address, Path file) throws IOException, InterruptedException {
+    private HttpResponse<Path> get(URI address, Path file)
+            throws IOException, InterruptedException {
         var proxies = new EnvironmentProxySelector(environment);
-        var client = HttpClient.newBuilder().proxy(proxies).sslContext(CaBundleSslContexts.forServer(address.getHost(), authorities())).build();
+        var client =
+                HttpClient.newBuilder()
+                        .proxy(proxies)
+                        .sslContext(CaBundleSslContexts.forServer(address.getHost(), authorities()))
+                        .build();
         try {
             var body = BodyHandlers.ofFile(file, CREATE, WRITE, TRUNCATE_EXISTING);
-            return awaitWhileGrowing(client.sendAsync(proxies.request(address).build(), body), file);
+            return awaitWhileGrowing(
+                    client.sendAsync(proxies.request(address).build(), body), file);
         } finally {
             client.shutdownNow();
         }
@@ -63,7 +72,8 @@ record HttpDownloader(Map<String, String> environment, Duration patience) {
     }
 
     /** The client's own timeout ends with the headers. */
-    private <T> T awaitWhileGrowing(Future<T> response, Path file) throws IOException, InterruptedException {
+    private <T> T awaitWhileGrowing(Future<T> response, Path file)
+            throws IOException, InterruptedException {
         while (true) {
             long size = file.toFile().length();
             try {
@@ -73,7 +83,9 @@ record HttpDownloader(Map<String, String> environment, Duration patience) {
                     throw new IOException("the server stopped responding", e);
                 }
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+                throw e.getCause() instanceof IOException failure
+                        ? failure
+                        : new IOException(e.getCause());
             }
         }
     }

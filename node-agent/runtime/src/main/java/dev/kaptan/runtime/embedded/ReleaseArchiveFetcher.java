@@ -7,7 +7,6 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,8 +14,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
-/** Downloads the engine's programs from release archives. Unpacks only files that have their pinned digest. */
-record ReleaseArchiveFetcher(List<ReleaseArchive> archives, HttpDownloader downloader, Consumer<String> progress) implements EngineInstaller.ProgramSource {
+/**
+ * Downloads the engine's programs from release archives. Unpacks only files that have their pinned
+ * digest.
+ */
+record ReleaseArchiveFetcher(
+        List<ReleaseArchive> archives, HttpDownloader downloader, Consumer<String> progress)
+        implements EngineInstaller.ProgramSource {
 
     @Override
     public void unpack(Path downloads, Path scratch) throws IOException {
@@ -48,12 +52,13 @@ record ReleaseArchiveFetcher(List<ReleaseArchive> archives, HttpDownloader downl
         if (!digest.equals(archive.sha256())) {
             Files.delete(file);
             throw EngineSetupErrors.unavailable(
-                "%s has the SHA-256 digest %s instead of %s, so it is not used: check whether a proxy changes downloads"
-                    .formatted(archive.address(), digest, archive.sha256()));
+                    "%s has the SHA-256 digest %s instead of %s, so it is not used: check whether a proxy changes downloads"
+                            .formatted(archive.address(), digest, archive.sha256()));
         }
     }
 
-    private static void extract(ReleaseArchive archive, Path file, Path directory) throws IOException {
+    private static void extract(ReleaseArchive archive, Path file, Path directory)
+            throws IOException {
         try (var in = Files.newInputStream(file)) {
             if (archive.isTar()) {
                 extractTar(in, archive.programs(), directory);
@@ -63,7 +68,8 @@ record ReleaseArchiveFetcher(List<ReleaseArchive> archives, HttpDownloader downl
         }
     }
 
-    private static void extractTar(InputStream in, List<String> programs, Path directory) throws IOException {
+    private static void extractTar(InputStream in, List<String> programs, Path directory)
+            throws IOException {
         try (var tar = new TarArchiveInputStream(new GZIPInputStream(in, 1 << 16))) {
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 var name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);

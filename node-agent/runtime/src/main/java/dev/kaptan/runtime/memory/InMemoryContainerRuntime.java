@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.memory;
 
-import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupCounters;
 import dev.kaptan.runtime.Container;
@@ -31,6 +30,7 @@ import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.StreamOptions;
 import dev.kaptan.runtime.StreamSession;
+import dev.kaptan.runtime.adapter.UserNamespaceCheck;
 
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +168,7 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
 
     @Override
     public String runSandbox(SandboxSpec spec) {
-UserNamespaceCheck.check(spec, () -> info().handlers());
+        UserNamespaceCheck.check(spec, () -> info().handlers());
         checkAvailable();
         String id = nextId();
         sandboxes.run(id, spec, clock.instant());

@@ -1,21 +1,22 @@
 package dev.kaptan.runtime.cri;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.IsolationContract;
+import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.RuntimeHandler;
-import org.junit.jupiter.api.Test;
+
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
 class Containerd2IsolationIT extends IsolationContract {
 
-private static TestContainerd containerd;
+    private static TestContainerd containerd;
 
-@RegisterExtension static final BeforeAllCallback START = context -> containerd = TestContainerd.newest(context);
+    @RegisterExtension
+    static final BeforeAllCallback START = context -> containerd = TestContainerd.newest(context);
 
-@Override protected NodeUnderTest node() { return containerd.node("a"); }
+    @Override
+    protected NodeUnderTest node() {
+        return containerd.node("a");
+    }
 }

@@ -1,12 +1,11 @@
 package dev.kaptan.runtime.cri;
 
-import java.util.function.UnaryOperator;
-import dev.kaptan.runtime.NewestEngines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.NewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.adapter.ProcessResult;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A dedicated containerd for the tests, with two nodes; closing it removes everything it created.
@@ -34,9 +34,11 @@ final class TestContainerd implements AutoCloseable {
     private final EmbeddedEngine engine;
     private final Ipv4Cidr podRange;
 
-    private TestContainerd(UnaryOperator<EngineSettings> programs) throws IOException, InterruptedException {
+    private TestContainerd(UnaryOperator<EngineSettings> programs)
+            throws IOException, InterruptedException {
         directory = Files.createTempDirectory("cri");
-        EngineSettings settings = programs.apply(TestEngine.settings(directory.resolve("e"), NODES));
+        EngineSettings settings =
+                programs.apply(TestEngine.settings(directory.resolve("e"), NODES));
         podRange = EmbeddedEngine.podRange(settings.directory());
         engine = new EmbeddedEngine(settings);
         engine.start(line -> {});
@@ -64,15 +66,21 @@ final class TestContainerd implements AutoCloseable {
 
     /** Returns the shared engine that runs containerd 2. */
     static TestContainerd newest(ExtensionContext context) {
-        return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL)
-            .computeIfAbsent("containerd 2", key -> create(settings -> settings.withPrograms(NewestEngines.PROGRAMS)), TestContainerd.class);
+        return context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .computeIfAbsent(
+                        "containerd 2",
+                        key -> create(settings -> settings.withPrograms(NewestEngines.PROGRAMS)),
+                        TestContainerd.class);
     }
 
     static TestContainerd create() {
         return create(UnaryOperator.identity());
     }
 
-    private static TestContainerd create(UnaryOperator<EngineSettings> programs) { try { return new TestContainerd(programs);
+    private static TestContainerd create(UnaryOperator<EngineSettings> programs) {
+        try {
+            return new TestContainerd(programs);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -26,7 +26,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Future.State;
 
-/** Tests user namespaces (KEP-127) on containerd 2. Like a data directory, that of the engine is private. */
+/**
+ * Tests user namespaces (KEP-127) on containerd 2. Like a data directory, that of the engine is
+ * private.
+ */
 @NeedsNewestEngines
 class UserNamespaceIT {
 
@@ -37,7 +40,8 @@ class UserNamespaceIT {
 
     private static TestContainerd containerd;
 
-    @RegisterExtension static final BeforeAllCallback START = context -> containerd = TestContainerd.newest(context);
+    @RegisterExtension
+    static final BeforeAllCallback START = context -> containerd = TestContainerd.newest(context);
 
     @AfterEach
     void removePods() {
@@ -46,12 +50,15 @@ class UserNamespaceIT {
     }
 
     @Test
-    void mapsRootToAnUnprivilegedUserAndKeepsTheOwnersOfFiles(@TempDir Path volume) throws IOException {
+    void mapsRootToAnUnprivilegedUserAndKeepsTheOwnersOfFiles(@TempDir Path volume)
+            throws IOException {
         Files.writeString(volume.resolve("old"), "from the host\n");
         try (var runtime = open("a")) {
             String id = run(runtime, ONE, Mount.readWrite(volume.toString(), "/data"));
-            assertThat(sh(runtime, id, "id -u; stat -c %u /bin/busybox /data/old; cat /data/old")).isEqualTo("0\n0\n0\nfrom the host\n");
-            assertThat(sh(runtime, id, "cat /proc/self/uid_map /proc/self/gid_map")).matches("( +0 +\\d{6,} +65536\n)\\1");
+            assertThat(sh(runtime, id, "id -u; stat -c %u /bin/busybox /data/old; cat /data/old"))
+                    .isEqualTo("0\n0\n0\nfrom the host\n");
+            assertThat(sh(runtime, id, "cat /proc/self/uid_map /proc/self/gid_map"))
+                    .matches("( +0 +\\d{6,} +65536\n)\\1");
             sh(runtime, id, "touch /data/new && chown 77 /data/new");
             assertThat(Files.getAttribute(volume.resolve("new"), "unix:uid")).isEqualTo(77);
         }
@@ -73,9 +80,20 @@ class UserNamespaceIT {
     @Test
     void neverGivesPodsThatStartTogetherTheSameRange() throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var started = threads.invokeAll(List.<Callable<String>>of(() -> rangeFromANewAgent("a", ONE), () -> rangeFromANewAgent("b", TWO)));
-            assertThat(started).filteredOn(each -> each.state() == State.FAILED).allSatisfy(each -> assertThat(each.exceptionNow()).hasMessageContaining("at the same time"));
-            assertThat(started).filteredOn(each -> each.state() == State.SUCCESS).extracting(Future::resultNow).doesNotHaveDuplicates();
+            var started =
+                    threads.invokeAll(
+                            List.<Callable<String>>of(
+                                    () -> rangeFromANewAgent("a", ONE),
+                                    () -> rangeFromANewAgent("b", TWO)));
+            assertThat(started)
+                    .filteredOn(each -> each.state() == State.FAILED)
+                    .allSatisfy(each ->
+                            assertThat(each.exceptionNow())
+                                    .hasMessageContaining("at the same time"));
+            assertThat(started)
+                    .filteredOn(each -> each.state() == State.SUCCESS)
+                    .extracting(Future::resultNow)
+                    .doesNotHaveDuplicates();
         }
     }
 

@@ -1,23 +1,27 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.IsolationContract;
+import dev.kaptan.runtime.NeedsNewestEngines;
 import dev.kaptan.runtime.NodeUnderTest;
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.RuntimeHandler;
-import org.junit.jupiter.api.Test;
+
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
 class Docker28IsolationIT extends IsolationContract {
 
-private static TestDockerd dockerd;
+    private static TestDockerd dockerd;
 
-@RegisterExtension static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
+    @RegisterExtension
+    static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
 
-@Override protected NodeUnderTest node() { return dockerd.node(); }
+    @Override
+    protected NodeUnderTest node() {
+        return dockerd.node();
+    }
 
-@Override protected long hostProcess() { return dockerd.pid(); }
+    @Override
+    protected long hostProcess() {
+        return dockerd.pid();
+    }
 }

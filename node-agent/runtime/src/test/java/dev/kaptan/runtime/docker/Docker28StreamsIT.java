@@ -1,21 +1,24 @@
 package dev.kaptan.runtime.docker;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.runtime.NeedsNewestEngines;
-import dev.kaptan.runtime.StreamsContract;
 import dev.kaptan.runtime.NodeUnderTest;
-import dev.kaptan.runtime.ContainerRuntime;
-import dev.kaptan.runtime.RuntimeHandler;
-import org.junit.jupiter.api.Test;
+import dev.kaptan.runtime.StreamsContract;
+
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NeedsNewestEngines
+@Tag("robustness")
 class Docker28StreamsIT extends StreamsContract {
 
-private static TestDockerd dockerd;
+    private static TestDockerd dockerd;
 
-@RegisterExtension static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
+    @RegisterExtension
+    static final BeforeAllCallback START = context -> dockerd = TestDockerd.of(context);
 
-@Override protected NodeUnderTest node() { return dockerd.node(); }
+    @Override
+    protected NodeUnderTest node() {
+        return dockerd.node();
+    }
 }

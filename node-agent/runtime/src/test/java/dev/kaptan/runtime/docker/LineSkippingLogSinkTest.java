@@ -1,8 +1,8 @@
 package dev.kaptan.runtime.docker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.runtime.CollectingLogSink;
 import dev.kaptan.runtime.LogSink.LogStream;

@@ -17,7 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A dedicated dockerd from the {@link NewestEngines}. It has its own network namespace, because it would replace the firewall rules of the host's engine.
+ * A dedicated dockerd from the {@link NewestEngines}. It has its own network namespace, because it
+ * would replace the firewall rules of the host's engine.
  */
 final class TestDockerd implements AutoCloseable {
 
@@ -27,11 +28,18 @@ final class TestDockerd implements AutoCloseable {
     private final Process process;
 
     private TestDockerd() throws IOException {
-        var config = Files.writeString(directory.resolve("daemon.json"), """
-            {"hosts": ["%s"], "data-root": "%2$s/data", "exec-root": "%2$s/run", "pidfile": "%2$s/pid"}
-            """.formatted(address, directory));
-        var builder = new ProcessBuilder("unshare", "--net", "dockerd", "--config-file", config.toString())
-            .redirectErrorStream(true).redirectOutput(log.toFile());
+        var config =
+                Files.writeString(
+                        directory.resolve("daemon.json"),
+                        """
+                        {"hosts": ["%s"], "data-root": "%2$s/data", "exec-root": "%2$s/run", "pidfile": "%2$s/pid"}
+                        """
+                                .formatted(address, directory));
+        var builder =
+                new ProcessBuilder(
+                                "unshare", "--net", "dockerd", "--config-file", config.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
         builder.environment().put("PATH", NewestEngines.PROGRAMS + ":" + System.getenv("PATH"));
         process = builder.start();
     }
@@ -50,9 +58,18 @@ final class TestDockerd implements AutoCloseable {
 
     private void loadBusybox() throws IOException, InterruptedException {
         Polling.await("dockerd", Duration.ofMinutes(1))
-            .until(() -> !process.isAlive() || ProcessResult.of("docker", "-H", address, "version").succeeded());
+                .until(() ->
+                        !process.isAlive()
+                                || ProcessResult.of("docker", "-H", address, "version")
+                                        .succeeded());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-        var loaded = ProcessResult.of("sh", "-c", "docker save $0 | docker -H $1 load", TestSpecs.BUSYBOX, address);
+        var loaded =
+                ProcessResult.of(
+                        "sh",
+                        "-c",
+                        "docker save $0 | docker -H $1 load",
+                        TestSpecs.BUSYBOX,
+                        address);
         assertThat(loaded.succeeded()).as(loaded.reason()).isTrue();
     }
 

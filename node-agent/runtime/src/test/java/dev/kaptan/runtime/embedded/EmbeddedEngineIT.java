@@ -1,14 +1,14 @@
 package dev.kaptan.runtime.embedded;
 
-import dev.kaptan.runtime.NeedsNewestEngines;
-import dev.kaptan.runtime.NewestEngines;
-import dev.kaptan.service.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.runtime.NeedsNewestEngines;
+import dev.kaptan.runtime.NewestEngines;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.TestSpecs;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.cri.CriRuntime;
+import dev.kaptan.service.Sha256;
 import dev.kaptan.testing.Polling;
 
 import org.jspecify.annotations.Nullable;
@@ -144,22 +144,26 @@ class EmbeddedEngineIT {
             assertThat(engine.isRunning()).isFalse();
             assertThat(page(address)).contains("Hello from ");
         }
-var files = new EngineDirectoryLayout(engineDirectory());
-var sockets = shimSockets(files);
-assertThat(sockets).isNotEmpty().allMatch(Files::exists);
-EmbeddedEngine.remove(engineDirectory());
-assertThat(sockets).noneMatch(Files::exists);
-assertThat(files.state()).doesNotExist();
-assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
+        var files = new EngineDirectoryLayout(engineDirectory());
+        var sockets = shimSockets(files);
+        assertThat(sockets).isNotEmpty().allMatch(Files::exists);
+        EmbeddedEngine.remove(engineDirectory());
+        assertThat(sockets).noneMatch(Files::exists);
+        assertThat(files.state()).doesNotExist();
+        assertThat(cgroups(new EngineDirectoryLayout(engineDirectory()).cgroup())).isEmpty();
     }
 
     /** A shim names its socket after a hash of the engine's socket, the namespace and its ID. */
     private static List<Path> shimSockets(EngineDirectoryLayout files) {
-        return new ContainerdProcess(files).shims().stream()
-            .map(shim -> List.of(shim.info().arguments().orElseThrow()))
-            .map(arguments -> arguments.get(arguments.indexOf("-id") + 1))
-            .map(id -> Path.of("/run/containerd/s", Sha256.hex(files.socket() + "/k8s.io/" + id)))
-            .toList();
+        return new ContainerdProcess(files)
+                .shims().stream()
+                        .map(shim -> List.of(shim.info().arguments().orElseThrow()))
+                        .map(arguments -> arguments.get(arguments.indexOf("-id") + 1))
+                        .map(id ->
+                                Path.of(
+                                        "/run/containerd/s",
+                                        Sha256.hex(files.socket() + "/k8s.io/" + id)))
+                        .toList();
     }
 
     private static List<Path> cgroups(String name) throws IOException {

@@ -1,9 +1,9 @@
 package dev.kaptan.runtime.embedded;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -68,18 +68,22 @@ class ReleaseArchiveFetcherTest {
     @Test
     void rejectsAFileWithAnotherDigest() {
         handler = exchange -> send(exchange, "a proxy's login page".getBytes(UTF_8));
-        assertThatThrownBy(() -> fetch(runc())).hasMessageContaining("instead of " + Sha256.hex(RUNC));
+        assertThatThrownBy(() -> fetch(runc()))
+                .hasMessageContaining("instead of " + Sha256.hex(RUNC));
         assertThat(programs()).doesNotExist();
     }
 
     @Test
     void reportsATruncatedDownloadAndRepeatsIt() throws IOException {
-        handler = exchange -> {
-            try (exchange) {
-                sendHalf(exchange);
-            }
-        };
-        assertThatThrownBy(() -> fetch(runc())).hasMessageStartingWith("a container engine cannot be fetched from " + local("runc.amd64"));
+        handler =
+                exchange -> {
+                    try (exchange) {
+                        sendHalf(exchange);
+                    }
+                };
+        assertThatThrownBy(() -> fetch(runc()))
+                .hasMessageStartingWith(
+                        "a container engine cannot be fetched from " + local("runc.amd64"));
         assertThat(programs()).doesNotExist();
 
         handler = exchange -> send(exchange, RUNC);
@@ -111,22 +115,37 @@ class ReleaseArchiveFetcherTest {
     @Test
     void followsARedirectThroughTheProxyWithItsCredentials() throws IOException {
         var requests = new CopyOnWriteArrayList<String>();
-        handler = exchange -> {
-            requests.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Proxy-Authorization"));
-            if (requests.size() == 1) {
-                exchange.getResponseHeaders().set("Location", "http://assets.invalid/1");
-                sendStatus(exchange, 302);
-            } else {
-                send(exchange, RUNC);
-            }
-        };
-        downloader = new HttpDownloader(Map.of("http_proxy", "http://a:b@" + local("").getAuthority()), Duration.ofMinutes(1));
-        fetch(new ReleaseArchive(URI.create("http://releases.invalid/runc"), Sha256.hex(RUNC), List.of("runc")));
-        assertThat(requests).containsExactly("http://releases.invalid/runc Basic YTpi", "http://assets.invalid/1 Basic YTpi");
+        handler =
+                exchange -> {
+                    requests.add(
+                            exchange.getRequestURI()
+                                    + " "
+                                    + exchange.getRequestHeaders().getFirst("Proxy-Authorization"));
+                    if (requests.size() == 1) {
+                        exchange.getResponseHeaders().set("Location", "http://assets.invalid/1");
+                        sendStatus(exchange, 302);
+                    } else {
+                        send(exchange, RUNC);
+                    }
+                };
+        downloader =
+                new HttpDownloader(
+                        Map.of("http_proxy", "http://a:b@" + local("").getAuthority()),
+                        Duration.ofMinutes(1));
+        fetch(
+                new ReleaseArchive(
+                        URI.create("http://releases.invalid/runc"),
+                        Sha256.hex(RUNC),
+                        List.of("runc")));
+        assertThat(requests)
+                .containsExactly(
+                        "http://releases.invalid/runc Basic YTpi",
+                        "http://assets.invalid/1 Basic YTpi");
     }
 
     private void fetch(ReleaseArchive archive) throws IOException {
-        new ReleaseArchiveFetcher(List.of(archive), downloader, steps::add).unpack(directory.resolve("downloads"), programs());
+        new ReleaseArchiveFetcher(List.of(archive), downloader, steps::add)
+                .unpack(directory.resolve("downloads"), programs());
     }
 
     private Path programs() {
