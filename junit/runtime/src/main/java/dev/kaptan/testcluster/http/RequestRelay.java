@@ -13,7 +13,10 @@ import org.eclipse.jetty.util.Blocker;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.URIUtil;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
@@ -32,9 +35,28 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
         try (var server = remote.server().connect()) {
             server.getOutputStream().write(head(body.length).getBytes(ISO_8859_1));
             server.getOutputStream().write(body);
-            remote.threads().execute(() -> copyFromClient(server));
+            var statusLine = readLine(server.getInputStream());
+            boolean upgraded = statusLine.startsWith("HTTP/1.1 101");
+            // The next request needs its own route, so it must not reuse this connection.
+            write(
+                    ByteBuffer.wrap(
+                            (upgraded ? statusLine : statusLine + "Connection: close\r\n")
+                                    .getBytes(ISO_8859_1)));
+            var toServer = upgraded ? server.getOutputStream() : OutputStream.nullOutputStream();
+            remote.threads().execute(() -> copyFromClient(toServer, server));
             copyToClient(server);
         }
+    }
+
+    private static String readLine(InputStream in) throws IOException {
+        var line = new StringBuilder();
+        for (int next = 0; next != '\n'; line.append((char) next)) {
+            next = in.read();
+            if (next < 0) {
+                throw new EOFException("the API server closed the connection");
+            }
+        }
+        return line.toString();
     }
 
     private String head(int bodyLength) {
@@ -58,9 +80,6 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
         if (!headers.contains(HttpHeader.UPGRADE) || headers.contains(HttpHeader.UPGRADE, "h2c")) {
             headers.remove(EnumSet.of(HttpHeader.UPGRADE, HttpHeader.HTTP2_SETTINGS))
                     .put(HttpHeader.CONNECTION, "close");
-        } else {
-            // If the upgrade is refused, a further request must not get past this relay.
-            headers.add(HttpHeader.CONNECTION, "close");
         }
         return remote.user() == null ? headers : headers.put("Impersonate-User", remote.user());
     }
@@ -72,19 +91,23 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
     private void copyToClient(Socket server) throws IOException {
         var bytes = new byte[BUFFER_BYTES];
         for (int count; (count = server.getInputStream().read(bytes)) >= 0; ) {
-            try (var written = Blocker.callback()) {
-                client().write(written, ByteBuffer.wrap(bytes, 0, count));
-                written.block();
-            }
+            write(ByteBuffer.wrap(bytes, 0, count));
         }
     }
 
-    private void copyFromClient(Socket server) {
+    private void write(ByteBuffer bytes) throws IOException {
+        try (var written = Blocker.callback()) {
+            client().write(written, bytes);
+            written.block();
+        }
+    }
+
+    private void copyFromClient(OutputStream out, Socket server) {
         var buffer = BufferUtil.allocate(BUFFER_BYTES);
         try (server) {
             for (int count; (count = client().fill(buffer)) >= 0; BufferUtil.clear(buffer)) {
                 if (count > 0) {
-                    BufferUtil.writeTo(buffer, server.getOutputStream());
+                    BufferUtil.writeTo(buffer, out);
                 } else {
                     try (var readable = Blocker.callback()) {
                         client().fillInterested(readable);
