@@ -36,6 +36,8 @@ COPY --from=distribution /kaptan/lib /opt/kaptan/lib
 ENV PATH=/opt/kaptan/bin:/opt/kaptan/runtime/bin:$PATH LANG=C.UTF-8 XDG_DATA_HOME=/data XDG_CACHE_HOME=/var/cache KAPTAN_NODE_CONTAINER=true
 RUN kaptan create-cache && ls /var/cache/kaptan/*/kaptan.aot
 COPY --from=distribution /kaptan/image /opt/kaptan/image
+# Some Docker releases cannot copy files to or from a container that has a mount below an absolute link.
+RUN ln -sfn ../run /var/run
 LABEL dev.kaptan.role=node
 VOLUME /data
 EXPOSE 6443

@@ -33,7 +33,7 @@ public final class ApiClientFactory {
     public static KubernetesClient client(Path kubeconfig, @Nullable String server) {
         var config = Config.fromKubeconfig(kubeconfig.toFile());
         if (server != null) {
-            config.setMasterUrl(server + "/");
+            config.setMasterUrl(server.replaceFirst("/?$", "/"));
         }
         config.setRequestRetryBackoffLimit(0);
         // Allow for a slow TLS handshake. A stopped server still fails immediately.

@@ -2,15 +2,16 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.boot.config.AgentProperties;
+import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.cluster.ContainerEngineStarter;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.publish.PortPublisher;
 import dev.kaptan.cli.startup.StopSignal;
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.service.HeapShrinker;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,7 @@ final class RunAgentServiceCommand implements Callable<Integer> {
         stop.installShutdownHook();
         try (var agent = AgentApplication.start(properties.toArray(String[]::new));
                 var _ = startEngine(agent.getBean(AgentProperties.class));
-                var _ = publishPorts();
+                var _ = publishPorts(agent.getBean(KubernetesClient.class).getMasterUrl());
                 var _ = HeapShrinker.start()) {
             stop.await();
         } finally {
@@ -65,14 +67,13 @@ final class RunAgentServiceCommand implements Callable<Integer> {
                 directory.resolveSibling(""), engine, List.of(agent.nodeName()));
     }
 
-    private @Nullable PortPublisher publishPorts() {
+    /** The administrator's kubeconfig has the host's address of the server, not the agent's. */
+    private @Nullable PortPublisher publishPorts(URL server) {
         var engine = NodeContainerEnvironment.publishingEngine();
         if (engine == null || publisherKubeconfig == null) {
             return null;
         }
-        var client =
-                KubernetesClientFactory.open(
-                        new Credentials.Kubeconfig(publisherKubeconfig), "port-publisher");
+        var client = ApiClientFactory.client(publisherKubeconfig, server.toString());
         return new PortPublisher(client, engine, true);
     }
 }

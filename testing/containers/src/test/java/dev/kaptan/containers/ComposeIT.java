@@ -69,12 +69,13 @@ class ComposeIT {
     private static ComposeContainer compose;
 
     @BeforeAll
-    static void start(SimulatedDesktop engine) throws IOException {
+    static void start(SimulatedDesktop engine) throws Exception {
         desktop = engine;
         desktop.buildServiceImage();
         compose =
                 new ComposeContainer(ROOT.resolve("docker-compose.yml").toFile())
                         .withPull(false)
+                        .withServices("state", "gateway", "agent")
                         .withEnv("KAPTAN_PORT", String.valueOf(PORT))
                         .withScaledService("controller", 2)
                         .withScaledService("scheduler", 2)
@@ -160,7 +161,7 @@ class ComposeIT {
                         "service/web",
                         "--for=jsonpath={.status.loadBalancer.ingress[0].ip}=127.0.0.1")
                 .orThrow();
-        Pages.awaitPage("http://127.0.0.1:" + WEB_PORT, "Hello from web-");
+        TestWebServer.awaitPage("http://127.0.0.1:" + WEB_PORT, "Hello from web-");
         assertThat(
                         kubectl("get", "--raw", "/api/v1/namespaces/default/services/web/proxy/")
                                 .orThrow())

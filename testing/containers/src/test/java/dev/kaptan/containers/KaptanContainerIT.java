@@ -26,7 +26,7 @@ class KaptanContainerIT {
     @Test
     void aLocalImageServesThroughAServiceAndAnIngressAndKeepsItsClaim(SimulatedDesktop desktop)
             throws Exception {
-        Pages.buildImage(desktop, "shop:1", "open");
+        TestWebServer.buildImage(desktop, "shop:1", "open");
         var before = leftovers(desktop);
         try (var cluster =
                 new KaptanContainer()
@@ -43,8 +43,8 @@ class KaptanContainerIT {
                         .waitUntilReady(2, TimeUnit.MINUTES);
                 int port = cluster.getServicePort("default", "shop", 80);
                 var url = "http://" + cluster.getHost() + ":" + port;
-                Pages.awaitPage(url, "open");
-                Pages.awaitPage(
+                TestWebServer.awaitPage(url, "open");
+                TestWebServer.awaitPage(
                         "http://" + cluster.getHost() + ":" + cluster.getIngressPort(80), "open");
                 assertThat(cluster.getServicePort("default", "shop", 80)).isEqualTo(port);
                 assertThatThrownBy(() -> cluster.getServicePort("default", "shop", 81))
@@ -57,10 +57,10 @@ class KaptanContainerIT {
                                 cluster.execInContainer("sh", "-c", "kaptan down && kaptan up")
                                         .getExitCode())
                         .isZero();
-                Pages.buildImage(desktop, "shop:1", "renovated");
+                TestWebServer.buildImage(desktop, "shop:1", "renovated");
                 client.pods().inNamespace("default").delete();
-                Pages.awaitPage(url, "renovated");
-                Pages.awaitPage(url + "/data/order", "paid");
+                TestWebServer.awaitPage(url, "renovated");
+                TestWebServer.awaitPage(url + "/data/order", "paid");
             }
         }
         assertThat(leftovers(desktop)).isEqualTo(before);

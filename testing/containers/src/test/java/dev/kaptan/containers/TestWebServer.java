@@ -7,11 +7,11 @@ import dev.kaptan.testing.SimulatedDesktop;
 import java.time.Duration;
 
 /** Builds a web server's image, and fetches its page. */
-final class Pages {
+final class TestWebServer {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private Pages() {}
+    private TestWebServer() {}
 
     /** Builds an image that serves the text, and the files of {@code /data}, on port 8080. */
     static void buildImage(SimulatedDesktop desktop, String tag, String text) {
