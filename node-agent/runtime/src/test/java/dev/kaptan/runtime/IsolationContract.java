@@ -43,6 +43,11 @@ public abstract class IsolationContract {
         return ProcessHandle.current().pid();
     }
 
+    /** Returns whether an OOM kill ends all processes of a container, and not only the largest. */
+    protected boolean killsWholeContainers() {
+        return false;
+    }
+
     @BeforeEach
     final void open() {
         node = node();
@@ -145,6 +150,14 @@ public abstract class IsolationContract {
             cause = exited.cause();
         }
         assertThat(cause).isEqualTo(ExitCause.OUT_OF_MEMORY);
+    }
+
+    @Test
+    void killsOneProcessOrTheWholeContainerWhenMemoryRunsOut() throws InterruptedException {
+        var parent = TestSpecs.container(pod, image, List.of("sh", "-c", "tail /dev/zero; exit 7"));
+        var limit = new ContainerResources(100, 0, 0, 16 << 20, 900);
+        assertThat(awaitExit(running(TestSpecs.with(parent, limit))).exitCode())
+                .isEqualTo(killsWholeContainers() ? 137 : 7);
     }
 
     @Test

@@ -37,6 +37,8 @@ final class CriContainerConfigFactory {
      */
     private static final String PRIVILEGED = "dev.kaptan.privileged";
 
+    private static final Path CGROUP_V2_CONTROLLERS = Path.of("/sys/fs/cgroup/cgroup.controllers");
+
     private final String node;
 
     CriContainerConfigFactory(String node) {
@@ -72,12 +74,7 @@ final class CriContainerConfigFactory {
                         .setTty(spec.tty())
                         .setLinux(
                                 LinuxContainerConfig.newBuilder()
-                                        .setResources(
-                                                resources(spec.resources()).toBuilder()
-                                                        .addAllHugepageLimits(
-                                                                HugePageLimits.of(
-                                                                        spec.resources()
-                                                                                .hugePageBytes())))
+                                        .setResources(initialResources(spec.resources()))
                                         .setSecurityContext(
                                                 CriSecurityContextFactory.of(
                                                         spec.security(), namespaces, profile)));
@@ -149,6 +146,19 @@ final class CriContainerConfigFactory {
                 .setMemorySwapLimitInBytes(resources.memoryLimitBytes())
                 .setOomScoreAdj(resources.oomScoreAdjust())
                 .build();
+    }
+
+    /** Adds the settings that a resize does not change. */
+    private static LinuxContainerResources initialResources(ContainerResources resources) {
+        var initial =
+                resources(resources).toBuilder()
+                        .addAllHugepageLimits(HugePageLimits.of(resources.hugePageBytes()));
+        if (Files.exists(CGROUP_V2_CONTROLLERS)) {
+            // As with the kubelet, an OOM kill ends the whole container, not only its largest
+            // process.
+            initial.putUnified("memory.oom.group", "1");
+        }
+        return initial.build();
     }
 
     private static void add(ContainerConfig.Builder config, Device device) {

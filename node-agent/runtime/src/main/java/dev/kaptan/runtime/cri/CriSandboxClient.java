@@ -40,7 +40,7 @@ final class CriSandboxClient {
     private final CriSettings settings;
     private final CriRuntimeHandlers handlers;
     private final CniNetwork network;
-
+    private final CriCgroupParent cgroupParent;
     private final CriSandboxConfigFactory request;
     private final HostPortConflictCheck ports =
             new HostPortConflictCheck(() -> listed(PodSandboxFilter.newBuilder()));
@@ -53,7 +53,7 @@ final class CriSandboxClient {
         this.settings = settings;
         this.handlers = new CriRuntimeHandlers(criClient, settings.runtimeHandler());
         this.network = network;
-
+        this.cgroupParent = new CriCgroupParent(criClient, settings.cgroup());
         this.request = new CriSandboxConfigFactory(settings);
     }
 
@@ -175,10 +175,11 @@ final class CriSandboxClient {
     }
 
     private String start(SandboxSpec spec, @Nullable UserNamespace users) {
+        var handler = handlers.toEngineName(spec.runtimeHandler());
         var requested =
                 RunPodSandboxRequest.newBuilder()
-                        .setConfig(request.config(spec, users))
-                        .setRuntimeHandler(handlers.toEngineName(spec.runtimeHandler()))
+                        .setConfig(request.config(spec, users, cgroupParent.of(handler)))
+                        .setRuntimeHandler(handler)
                         .build();
         try {
             return criClient

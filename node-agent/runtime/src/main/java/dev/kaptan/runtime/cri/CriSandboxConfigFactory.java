@@ -35,12 +35,10 @@ final class CriSandboxConfigFactory {
 
     private final String node;
     private final LogFiles logs;
-    private final String cgroup;
 
     CriSandboxConfigFactory(CriSettings settings) {
         this.node = settings.node();
         this.logs = new LogFiles(settings.logDirectory());
-        this.cgroup = settings.cgroup() == null ? "" : "/" + settings.cgroup();
     }
 
     /**
@@ -48,7 +46,7 @@ final class CriSandboxConfigFactory {
      *
      * @param users its user namespace; null for the host's
      */
-    PodSandboxConfig config(SandboxSpec spec, @Nullable UserNamespace users) {
+    PodSandboxConfig config(SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
         var config =
                 PodSandboxConfig.newBuilder()
                         .setMetadata(
@@ -60,14 +58,15 @@ final class CriSandboxConfigFactory {
                         .setHostname(Objects.requireNonNullElse(spec.hostname(), ""))
                         .setLogDirectory(logs.directory(spec.pod()).toString())
                         .putAllLabels(RuntimeLabels.of(node, spec))
-                        .setLinux(linux(spec, users));
+                        .setLinux(linux(spec, users, defaultCgroupParent));
         spec.hostPorts().forEach(port -> config.addPortMappings(mapping(port)));
         return withConfigAnnotation(config.build());
     }
 
-    private LinuxPodSandboxConfig linux(SandboxSpec spec, @Nullable UserNamespace users) {
+    private LinuxPodSandboxConfig linux(SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
         return LinuxPodSandboxConfig.newBuilder()
-                .setCgroupParent(Objects.requireNonNullElse(spec.cgroupParent(), cgroup))
+                .setCgroupParent(
+                        Objects.requireNonNullElse(spec.cgroupParent(), defaultCgroupParent))
                 .putAllSysctls(spec.sysctls())
                 .setSecurityContext(
                         LinuxSandboxSecurityContext.newBuilder()

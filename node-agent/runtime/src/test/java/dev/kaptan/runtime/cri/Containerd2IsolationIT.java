@@ -7,6 +7,9 @@ import dev.kaptan.runtime.NodeUnderTest;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 @NeedsNewestEngines
 class Containerd2IsolationIT extends IsolationContract {
 
@@ -14,6 +17,11 @@ class Containerd2IsolationIT extends IsolationContract {
 
     @RegisterExtension
     static final BeforeAllCallback START = context -> containerd = TestContainerd.newest(context);
+
+    @Override
+    protected boolean killsWholeContainers() {
+        return Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"));
+    }
 
     @Override
     protected NodeUnderTest node() {

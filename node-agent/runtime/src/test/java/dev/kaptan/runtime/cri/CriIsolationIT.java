@@ -6,6 +6,9 @@ import dev.kaptan.runtime.NodeUnderTest;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 @NeedsContainerd
 class CriIsolationIT extends IsolationContract {
 
@@ -13,6 +16,11 @@ class CriIsolationIT extends IsolationContract {
 
     @RegisterExtension
     static final BeforeAllCallback START = context -> containerd = TestContainerd.of(context);
+
+    @Override
+    protected boolean killsWholeContainers() {
+        return Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"));
+    }
 
     @Override
     protected NodeUnderTest node() {

@@ -95,6 +95,14 @@ final class TestContainerd implements AutoCloseable {
         engine.start(line -> {});
     }
 
+    /** Runs containerd with a configuration that the embedded engine itself never writes. */
+    void restartWithSystemdDriver() throws IOException, InterruptedException {
+        stop();
+        TestEngine.startWithConfig(
+                TestEngine.settings(directory.resolve("e"), NODES),
+                config -> config.replace("BinaryName", "SystemdCgroup = true\nBinaryName"));
+    }
+
     CriSettings settings(String node) {
         return EmbeddedEngine.client(
                 directory.resolve("e"), node, directory.resolve("logs"), podRange);

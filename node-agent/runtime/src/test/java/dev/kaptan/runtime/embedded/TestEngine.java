@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.runtime.adapter.ProcessResult;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Embedded engines for tests; their programs are fetched once per host. */
 public final class TestEngine {
@@ -36,6 +39,15 @@ public final class TestEngine {
                         "-");
         var loaded = ProcessResult.of(Map.of(), archive, line -> {}, command);
         assertThat(loaded.succeeded()).as(loaded.reason()).isTrue();
+    }
+
+    /** Starts a stopped engine with a changed configuration file. */
+    public static void startWithConfig(EngineSettings settings, UnaryOperator<String> change)
+            throws IOException, InterruptedException {
+        var files = new EngineDirectoryLayout(settings.directory());
+        Files.writeString(files.config(), change.apply(Files.readString(files.config())));
+        new ContainerdProcess(files)
+                .start(new EngineInstaller(settings, line -> {}).programs(), System.getenv());
     }
 
     public static boolean canRun() {
