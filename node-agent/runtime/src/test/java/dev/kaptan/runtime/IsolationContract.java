@@ -135,10 +135,7 @@ public abstract class IsolationContract {
                 .strip();
     }
 
-    /**
-     * An engine may report an exit before the kernel's OOM notification, so a later exit is
-     * checked.
-     */
+    /** An engine may report an exit before the kernel's OOM notification, so this retries. */
     @Test
     void reportsThatAContainerRanOutOfMemory() throws InterruptedException {
         var limit = new ContainerResources(100, 0, 0, 16 << 20, 900);

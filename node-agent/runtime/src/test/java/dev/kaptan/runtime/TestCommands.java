@@ -8,7 +8,7 @@ import java.util.List;
 public final class TestCommands {
 
     public static final List<String> FOREVER =
-            List.of("sh", "-c", "trap 'exit 0' TERM; while true; do sleep 0.05; done");
+            List.of("sh", "-c", "trap 'exit 0' TERM; while true; do sleep 10 & wait $!; done");
 
     /** The first process of a container ignores signals that it has no handler for. */
     public static final List<String> IGNORES_SIGTERM = List.of("sleep", "3600");
@@ -28,7 +28,10 @@ public final class TestCommands {
     public static final String LONG_LINE = "A".repeat(40000);
 
     public static final List<String> GREETS_THEN_WAITS =
-            List.of("sh", "-c", "trap 'exit 0' TERM; echo hello; while true; do sleep 0.05; done");
+            List.of(
+                    "sh",
+                    "-c",
+                    "trap 'exit 0' TERM; echo hello; while true; do sleep 10 & wait $!; done");
 
     public static final List<String> MISSING = List.of("/no/such/program");
 

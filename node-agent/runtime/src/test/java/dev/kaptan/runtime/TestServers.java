@@ -14,7 +14,8 @@ public final class TestServers {
             List.of(
                     "sh",
                     "-c",
-                    "trap 'exit 0' TERM; httpd -p 8080 -h /etc; while true; do sleep 0.05; done");
+                    "trap 'exit 0' TERM; httpd -p 8080 -h /etc; while true; do sleep 10 & wait $!;"
+                            + " done");
 
     private TestServers() {}
 

@@ -46,7 +46,8 @@ final class CriSandboxConfigFactory {
      *
      * @param users its user namespace; null for the host's
      */
-    PodSandboxConfig config(SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
+    PodSandboxConfig config(
+            SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
         var config =
                 PodSandboxConfig.newBuilder()
                         .setMetadata(
@@ -63,7 +64,8 @@ final class CriSandboxConfigFactory {
         return withConfigAnnotation(config.build());
     }
 
-    private LinuxPodSandboxConfig linux(SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
+    private LinuxPodSandboxConfig linux(
+            SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
         return LinuxPodSandboxConfig.newBuilder()
                 .setCgroupParent(
                         Objects.requireNonNullElse(spec.cgroupParent(), defaultCgroupParent))
