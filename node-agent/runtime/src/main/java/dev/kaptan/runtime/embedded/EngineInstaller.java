@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 final class EngineInstaller {
 
     private static final long NEEDED_BYTES = 200L << 20;
-    private static final Duration DOWNLOAD_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(20);
 
     /** Downloads the programs and unpacks them into the scratch directory. */
     interface ProgramSource {
@@ -60,7 +60,7 @@ final class EngineInstaller {
                     "there is no container engine: install Docker; or iptables, and Kaptan"
                             + " downloads the rest");
         }
-        var downloader = new HttpDownloader(System.getenv(), DOWNLOAD_PATIENCE);
+        var downloader = new HttpDownloader(System.getenv(), STALL_TIMEOUT);
         return install(new ReleaseArchiveFetcher(archives, downloader, progress));
     }
 

@@ -26,9 +26,9 @@ import java.util.concurrent.TimeoutException;
  * Downloads large files.
  *
  * @param environment holds the proxy variables and {@code SSL_CERT_FILE}
- * @param patience how long a download may make no progress
+ * @param stallTimeout how long a download may make no progress
  */
-record HttpDownloader(Map<String, String> environment, Duration patience) {
+record HttpDownloader(Map<String, String> environment, Duration stallTimeout) {
 
     private static final int MAX_REDIRECTS = 5;
 
@@ -77,7 +77,7 @@ record HttpDownloader(Map<String, String> environment, Duration patience) {
         while (true) {
             long size = file.toFile().length();
             try {
-                return response.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+                return response.get(stallTimeout.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (file.toFile().length() == size) {
                     throw new IOException("the server stopped responding", e);

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +64,21 @@ class ReleaseArchiveFetcherTest {
         var unpacked = programs().resolve("c.tar.gz");
         assertThat(unpacked.toFile().list()).containsExactlyInAnyOrder("containerd", "ctr");
         assertThat(unpacked.resolve("containerd")).isExecutable().hasContent("bin/containerd");
+    }
+
+    @Test
+    void thePinnedArchivesMakeACompleteEngineWithTheHostsIptables() throws IOException {
+        Files.createDirectories(programs());
+        assertThat(Files.createFile(programs().resolve("iptables")).toFile().setExecutable(true))
+                .isTrue();
+        for (var pinned : ReleaseArchive.pinned("amd64")) {
+            byte[] body = pinned.isTar() ? tar(pinned.programs().toArray(String[]::new)) : RUNC;
+            handler = exchange -> send(exchange, body);
+            fetch(
+                    new ReleaseArchive(
+                            local(pinned.fileName()), Sha256.hex(body), pinned.programs()));
+        }
+        assertThat(EngineBinaries.below(programs())).isPresent();
     }
 
     @Test
