@@ -51,21 +51,14 @@ services:
     command: [dev.kaptan.state.StateApplication, --spring.config.import=/opt/kaptan/image/compose/state/application.yaml]
     volumes: [state-keys:/keys:ro, state:/var/lib/kaptan]
 
-  # Holds the network of the node, as a Pod's sandbox does. The gateway shares it, so that it reaches Pods and Services.
-  network:
-    <<: *kaptan
-    entrypoint: [sleep, infinity]
-    stop_signal: SIGKILL
-    ports: ["127.0.0.1:${KAPTAN_PORT:-6443}:6443"]
-    extra_hosts: [host.kaptan.internal:host-gateway]
-    networks:
-      default: {aliases: [gateway]}
-
   gateway:
     <<: *kaptan
     depends_on: *after-pki
     command: [dev.kaptan.gateway.GatewayApplication, --spring.config.import=/opt/kaptan/image/compose/gateway/application.yaml]
-    network_mode: service:network
+    ports: ["127.0.0.1:${KAPTAN_PORT:-6443}:6443"]
+    extra_hosts: [host.kaptan.internal:host-gateway]
+    networks:
+      default: {ipv4_address: 10.245.254.9}
     volumes: [gateway-keys:/keys:ro]
 
   # Exits when the API is ready, so that `up --wait` waits for it. Unlike a health check, it costs nothing afterwards.
@@ -103,7 +96,8 @@ services:
       - --publisher-kubeconfig=/admin/kubeconfig
       - --spring.config.import=/opt/kaptan/image/compose/agent/application.yaml
     privileged: true
-    network_mode: service:network
+    sysctls: {net.ipv4.conf.all.proxy_arp: 1}
+    extra_hosts: [host.kaptan.internal:host-gateway]
     volumes:
       - node-1-keys:/keys:ro
       - network-keys:/network:ro
@@ -118,6 +112,12 @@ services:
     depends_on: *after-pki
     entrypoint: [cat, /keys/kubeconfig]
     volumes: [admin-keys:/keys:ro]
+
+networks:
+  # Pods have the lower half of this range, for which the agent responds to ARP requests. The gateway therefore reaches them.
+  default:
+    ipam:
+      config: [{subnet: 10.245.0.0/16, gateway: 10.245.255.254, ip_range: 10.245.255.0/24}]
 
 volumes:
   pki:

@@ -6,16 +6,16 @@ kaptan:
     data-dir: /data/nodes/node-1
     engine-dir: /data/engine
     image-source: unix:///var/run/docker.sock
-    listen: 127.0.0.1:10250
+    listen: 0.0.0.0:10250
     node-address: 10.245.0.1
-    cluster-cidr: 10.245.0.0/16
+    cluster-cidr: 10.245.0.0/17
     tls:
       certificate: /keys/kubelet-node-1.crt
       key: /keys/kubelet-node-1.key
       client-ca: /keys/ca.crt
     service-proxy:
       enabled: true
-      # The containers that publish ports are outside the node.
+      # The gateway and the containers that publish ports are outside the node.
       allow-external-traffic: true
       kubeconfig: /network/network.conf
       service-cidr: 10.128.0.0/16

@@ -2,7 +2,7 @@ kaptan:
   client:
     kubeconfig: /keys/controller-manager.conf
   controller:
-    cluster-cidr: 10.245.0.0/16
+    cluster-cidr: 10.245.0.0/17
     load-balancer-cidr: 10.129.0.0/16
     # The agent gives LoadBalancer Services their addresses.
     disable: servicelb

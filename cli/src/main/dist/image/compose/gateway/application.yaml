@@ -1,8 +1,7 @@
 kaptan:
   gateway:
     listen: 0.0.0.0:6443
-    # The node's address on the Pod bridge, whose network the gateway shares.
-    advertise-address: 10.245.0.1
+    advertise-address: 10.245.254.9
     service-cidr: 10.128.0.0/16
     encryption-provider-config: /keys/encryption.yaml
     service-account:

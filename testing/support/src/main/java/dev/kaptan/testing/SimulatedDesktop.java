@@ -62,8 +62,9 @@ public final class SimulatedDesktop implements AutoCloseable {
         desktop.close();
         onHost("testing/images/build", "node");
         desktop.run("start");
-        desktop.run("load", NODE_IMAGE);
-        desktop.run("load", images);
+        desktop.run(
+                "load",
+                Stream.concat(Stream.of(NODE_IMAGE), Stream.of(images)).toArray(String[]::new));
         return desktop;
     }
 
