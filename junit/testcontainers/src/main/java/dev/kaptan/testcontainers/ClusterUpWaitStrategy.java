@@ -6,6 +6,7 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Waits until {@code kaptan up} has succeeded. Unlike a wait for a log message, it fails as soon as
@@ -15,6 +16,10 @@ final class ClusterUpWaitStrategy extends AbstractWaitStrategy {
 
     /** The last line that a successful {@code kaptan up} prints. */
     private static final String UP = "Stop it with kaptan down";
+
+    /** Any line about the manifests other than their count. */
+    private static final Pattern MANIFEST_PROBLEM =
+            Pattern.compile("^  manifests: (?!\\d+ objects from )");
 
     @Override
     protected void waitUntilReady() {
@@ -31,6 +36,11 @@ final class ClusterUpWaitStrategy extends AbstractWaitStrategy {
         }
         if (!isUp()) {
             throw new ContainerLaunchException("the cluster did not start: " + output());
+        }
+        var problems =
+                output().lines().filter(MANIFEST_PROBLEM.asPredicate()).map(String::strip).toList();
+        if (!problems.isEmpty()) {
+            throw new ContainerLaunchException(String.join("\n", problems));
         }
     }
 

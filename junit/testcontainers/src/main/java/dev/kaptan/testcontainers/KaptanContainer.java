@@ -49,7 +49,12 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
 
     private static final String KUBECONFIG = "/data/kaptan/default/kubeconfig";
     private static final String MANIFESTS = "/manifests";
-    private static final String DOCKER_SOCKET = "/var/run/docker.sock";
+
+    /**
+     * Not below the link {@code /var/run}, which makes copying files fail in some Docker releases.
+     */
+    private static final String DOCKER_SOCKET = "/run/docker.sock";
+
     private static final Set<String> HOSTS_IN_CERTIFICATE = Set.of("localhost", "127.0.0.1");
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 

@@ -12,9 +12,13 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.utility.MountableFile;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -85,6 +89,20 @@ class KaptanContainerIT {
             assertThatThrownBy(cluster::start)
                     .isInstanceOf(ContainerLaunchException.class)
                     .hasStackTraceContaining("1.34");
+        }
+    }
+
+    @Test
+    void aRejectedManifestFailsTheStartWithItsFile(@TempDir Path directory) throws IOException {
+        Files.writeString(
+                directory.resolve("bad.yaml"),
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: Bad_Name}}");
+
+        try (var cluster =
+                new KaptanContainer().withManifests(MountableFile.forHostPath(directory))) {
+            assertThatThrownBy(cluster::start)
+                    .hasStackTraceContaining("bad.yaml")
+                    .hasStackTraceContaining("Bad_Name");
         }
     }
 
