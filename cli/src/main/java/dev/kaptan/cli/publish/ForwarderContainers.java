@@ -12,7 +12,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.OuterEngine;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,53 +43,57 @@ record ForwarderContainers(
 
     private static final String OWNER = "dev.kaptan.node-container";
     private static final String FORWARD = "dev.kaptan.forward";
-    private static final String SHARED_NETWORK = "container:";
 
-    /** Finds the container of this process, whose host name may be another container's. */
-    static ForwarderContainers ofThisContainer(OuterEngine engine) {
-        var self = engine.call(docker -> docker.inspectContainerCmd(ownId(engine)).exec());
-        var mode = String.valueOf(self.getHostConfig().getNetworkMode());
-        var holder =
-                mode.startsWith(SHARED_NETWORK)
-                        ? engine.call(docker ->
-                                docker.inspectContainerCmd(mode.substring(SHARED_NETWORK.length()))
-                                        .exec())
-                        : self;
-        var network = holder.getNetworkSettings().getNetworks().entrySet().iterator().next();
-        return new ForwarderContainers(
-                engine,
-                self.getId(),
-                self.getName().replace("/", ""),
-                self.getImageId(),
-                network.getKey(),
-                String.valueOf(network.getValue().getIpAddress()));
-    }
+    /** An image that Compose built has this label, and Compose must not manage a forwarder. */
+    private static final String COMPOSE_PROJECT = "com.docker.compose.project";
 
-    private static String ownId(OuterEngine engine) {
+    /** Finds the container of this process by a file, because its host name may be anything. */
+    static ForwarderContainers ofThisContainer(OuterEngine engine)
+            throws IOException, InterruptedException {
+        var marker = Files.createTempFile("kaptan-node", "");
         try {
-            var marker = Files.createTempFile("kaptan-node", "");
-            try {
-                return list(engine, Map.of(ROLE, "node")).stream()
-                        .map(Container::getId)
-                        .filter(id -> has(engine, id, marker))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                ContainerRuntimeException.of(
-                                        ContainerRuntimeException.Kind.OTHER,
-                                        "the engine at the Docker socket does not run this"
-                                                + " container"));
-            } finally {
-                Files.delete(marker);
+            for (var candidate : list(engine, Map.of(ROLE, "node"))) {
+                if (has(engine, candidate.getId(), marker)) {
+                    return of(engine, candidate.getId());
+                }
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new IOException("the engine at the Docker socket does not run this container");
+        } finally {
+            Files.delete(marker);
         }
     }
 
-    private static boolean has(OuterEngine engine, String container, Path file) {
-        return engine.callIfPresent(docker ->
-                docker.copyArchiveFromContainerCmd(container, file.toString()).exec())
-                != null;
+    private static ForwarderContainers of(OuterEngine engine, String id) throws IOException {
+        var self = engine.call(docker -> docker.inspectContainerCmd(id).exec());
+        for (var network : self.getNetworkSettings().getNetworks().entrySet()) {
+            var address = network.getValue().getIpAddress();
+            if (address != null && !address.isEmpty()) {
+                return new ForwarderContainers(
+                        engine,
+                        id,
+                        self.getName().replace("/", ""),
+                        self.getImageId(),
+                        network.getKey(),
+                        address);
+            }
+        }
+        throw new IOException("this container has no address in a network of its own");
+    }
+
+    private static boolean has(OuterEngine engine, String container, Path file)
+            throws IOException, InterruptedException {
+        try {
+            var test = List.of("test", "-e", file.toString());
+            return engine.exec(
+                            container,
+                            test,
+                            List.of(),
+                            InputStream.nullInputStream(),
+                            (bytes, stream) -> {})
+                    == 0;
+        } catch (ContainerRuntimeException stoppedOrPaused) {
+            return false;
+        }
     }
 
     private static List<Container> list(OuterEngine engine, Map<String, String> labels) {
@@ -139,7 +143,7 @@ record ForwarderContainers(
                                                 node,
                                                 FORWARD,
                                                 forward.key(),
-                                                "com.docker.compose.project",
+                                                COMPOSE_PROJECT,
                                                 ""))
                                 .withEntrypoint("/opt/kaptan/image/forwarder-entrypoint")
                                 .withCmd(

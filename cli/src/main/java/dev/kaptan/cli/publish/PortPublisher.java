@@ -22,6 +22,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -76,7 +77,7 @@ public final class PortPublisher implements AutoCloseable {
         controller.start();
     }
 
-    private ReconcileResult sync() {
+    private ReconcileResult sync() throws InterruptedException {
         if (!services.synced()) {
             return ReconcileResult.retry();
         }
@@ -84,7 +85,7 @@ public final class PortPublisher implements AutoCloseable {
         var published = new HashSet<PortForward>();
         try {
             publish(all, published);
-        } catch (ContainerRuntimeException e) {
+        } catch (ContainerRuntimeException | IOException e) {
             all.forEach(service ->
                     planner.forwardsOf(service).stream()
                             .limit(1)
@@ -102,7 +103,8 @@ public final class PortPublisher implements AutoCloseable {
         return unused ? ReconcileResult.done() : ReconcileResult.requeueAfter(RESYNC);
     }
 
-    private void publish(Collection<Service> all, Set<PortForward> published) {
+    private void publish(Collection<Service> all, Set<PortForward> published)
+            throws IOException, InterruptedException {
         if (forwarders == null) {
             forwarders = ForwarderContainers.ofThisContainer(engine);
         }
