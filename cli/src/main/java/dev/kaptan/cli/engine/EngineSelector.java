@@ -75,11 +75,22 @@ public record EngineSelector(
         return new EngineSelector(
                         dataDirectory,
                         inNodeContainer(requested),
-                        DockerEndpointFinder.current().find(),
+                        dockerHost(dataDirectory),
                         socket,
                         root,
                         podRange)
                 .choose();
+    }
+
+    /** A Docker context selects only a cluster's first engine. {@code up} reports a broken one. */
+    private static @Nullable String dockerHost(Path dataDirectory) {
+        try {
+            return ClusterMetadata.read(dataDirectory).engine() == null
+                    ? DockerEndpointFinder.current().find()
+                    : System.getenv("DOCKER_HOST");
+        } catch (IllegalArgumentException brokenContext) {
+            return null;
+        }
     }
 
     /** Inside a node container, the Docker socket belongs to the engine that runs the container. */
