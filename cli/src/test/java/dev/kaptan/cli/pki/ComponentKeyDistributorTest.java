@@ -51,7 +51,10 @@ class ComponentKeyDistributorTest {
     void eachServiceOfTheComposeClusterFindsItsFiles() throws IOException {
         var read = new HashMap<String, Integer>();
         for (var service : services().entrySet()) {
-            var text = service.getValue().toString();
+            var settings =
+                    Path.of("src/main/dist/image/compose", service.getKey(), "application.yaml");
+            var text =
+                    service.getValue() + (Files.exists(settings) ? Files.readString(settings) : "");
             var mount = KEYS.matcher(text);
             if (mount.find()) {
                 var keys = directory.resolve("keys").resolve(mount.group(1));

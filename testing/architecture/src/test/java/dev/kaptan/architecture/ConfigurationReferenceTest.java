@@ -58,8 +58,11 @@ class ConfigurationReferenceTest {
             | `KAPTAN_TIERED` | Highest JIT tier, from 1 to 4. The default is 4 |
             | `KAPTAN_UNITS` | Directory in which `kaptan autostart` writes systemd units |
             | `KAPTAN_DIST` | Build that `./kaptan` runs instead of the checkout's own |
+            | `KAPTAN_NODE_IMAGE` | Image of a [cluster in a container](../how-to/cluster-in-a-container.md), in place of the one that Kaptan builds |
+            | `KAPTAN_PUBLISH_PORTS` | `false` keeps such a cluster from publishing the ports of Services |
+            | `KAPTAN_NODE_CONTAINER`, `KAPTAN_HOST_COMMAND` | Set by Kaptan inside that container |
             | `JAVA_HOME` | Java 25 or newer, unless the archive includes a runtime |
-            | `DOCKER_HOST` | Address of the [Docker engine](../how-to/container-engine.md) |
+            | `DOCKER_HOST`, `DOCKER_CONTEXT`, `DOCKER_CONFIG` | Select the [Docker engine](../how-to/container-engine.md), as for the `docker` command |
             | `KUBECONFIG` | File that `kaptan kubeconfig --merge` changes |
             | `XDG_DATA_HOME`, `XDG_CACHE_HOME` | Where an archive keeps clusters and the AOT cache |
             | `HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, `SSL_CERT_FILE` | [Proxy settings](../how-to/corporate-proxy.md) |
