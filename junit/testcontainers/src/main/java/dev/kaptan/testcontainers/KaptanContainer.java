@@ -1,5 +1,6 @@
 package dev.kaptan.testcontainers;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ResourceBundle;
 import java.util.Set;
 
@@ -89,6 +91,7 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
         this.image = image;
         setPrivilegedMode(true);
         addExposedPort(API_PORT);
+        withCreateContainerCmdModifier(this::mountDockerSocket);
         withExtraHost("host.kaptan.internal", "host-gateway");
         // Fixed ports on the host would keep tests from running in parallel.
         addEnv("KAPTAN_PUBLISH_PORTS", "false");
@@ -159,10 +162,18 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
         var command = new ArrayList<>(List.of("up"));
         options.forEach((name, value) -> command.add("--" + name + "=" + value));
         setCommand(command.toArray(String[]::new));
-        getBinds().removeIf(bind -> bind.getVolume().getPath().equals(DOCKER_SOCKET));
+    }
+
+    /** With a bind of its own, Testcontainers would first pull an image to test file sharing. */
+    private void mountDockerSocket(CreateContainerCmd create) {
         if (localImages) {
-            var socket = DockerClientFactory.instance().getRemoteDockerUnixSocketPath();
-            getBinds().add(new Bind(socket, new Volume(DOCKER_SOCKET)));
+            var host = Objects.requireNonNull(create.getHostConfig());
+            var binds = new ArrayList<>(List.of(host.getBinds()));
+            binds.add(
+                    new Bind(
+                            DockerClientFactory.instance().getRemoteDockerUnixSocketPath(),
+                            new Volume(DOCKER_SOCKET)));
+            host.withBinds(binds);
         }
     }
 
