@@ -223,7 +223,8 @@ class ComposeIT {
         var led = names("app=led");
         kill(container("agent"));
         docker("start", container("agent"));
-        eventually("the agent answers", () -> kubectl("exec", "box", "--", "true").exitCode() == 0);
+        eventually(
+                "the agent responds", () -> kubectl("exec", "box", "--", "true").exitCode() == 0);
 
         // The Deployment's Pods would be evicted immediately if there were another node.
         kubectl("patch", "deployment", "led", "-p", EVICT_IMMEDIATELY_PATCH).orThrow();
@@ -247,7 +248,8 @@ class ComposeIT {
         kubectl("wait", "--for=condition=Ready", "pod/box", "--timeout=200s").orThrow();
         kubectl("rollout", "status", "deployment/led", "--timeout=200s").orThrow();
         assertThat(names("app=led")).containsExactlyInAnyOrderElementsOf(staying);
-        eventually("the agent answers", () -> kubectl("exec", "box", "--", "true").exitCode() == 0);
+        eventually(
+                "the agent responds", () -> kubectl("exec", "box", "--", "true").exitCode() == 0);
     }
 
     @Test
