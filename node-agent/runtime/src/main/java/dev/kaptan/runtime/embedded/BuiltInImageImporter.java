@@ -3,11 +3,10 @@ package dev.kaptan.runtime.embedded;
 import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
-import java.util.List;
 import java.util.Map;
 
 /** Imports Kaptan's built-in images into the engine, without using a registry. */
-record BuiltInImageImporter(EngineBinaries engineBinaries, EngineDirectoryLayout files) {
+record BuiltInImageImporter(EngineDirectoryLayout files) {
 
     void load() {
         var present = ctr(new byte[0], "images", "list", "--quiet");
@@ -32,16 +31,7 @@ record BuiltInImageImporter(EngineBinaries engineBinaries, EngineDirectoryLayout
     }
 
     private ProcessResult ctr(byte[] input, String... arguments) {
-        var command =
-                new java.util.ArrayList<>(
-                        List.of(
-                                engineBinaries.ctr().toString(),
-                                "-a",
-                                files.socket().toString(),
-                                "-n",
-                                "k8s.io"));
-        command.addAll(List.of(arguments));
-        return ProcessResult.of(Map.of(), input, line -> {}, command);
+        return ProcessResult.of(Map.of(), input, line -> {}, files.ctrCommand(arguments));
     }
 
     /** Returns the Go name of the host's architecture. */

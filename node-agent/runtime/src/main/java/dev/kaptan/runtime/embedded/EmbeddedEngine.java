@@ -146,7 +146,7 @@ public final class EmbeddedEngine {
                 writePrivately(files.config(), config);
                 process.start(engineBinaries, System.getenv());
             }
-            new BuiltInImageImporter(engineBinaries, files).load();
+            new BuiltInImageImporter(files).load();
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.directory());
         }

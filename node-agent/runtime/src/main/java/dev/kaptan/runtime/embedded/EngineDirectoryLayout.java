@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** The layout of the files in an engine's directory. */
@@ -17,6 +19,9 @@ record EngineDirectoryLayout(Path directory) {
      * (unix(7)).
      */
     private static final int MAX_SOCKET_PATH_LENGTH = 107;
+
+    /** The containerd namespace of CRI containers. */
+    static final String NAMESPACE = "k8s.io";
 
     static final String CONFIG = "config.toml";
     static final String PROGRAMS = "programs";
@@ -112,6 +117,12 @@ record EngineDirectoryLayout(Path directory) {
     /** A symlink to containerd's client, for users and for {@code kaptan load}. */
     Path ctr() {
         return directory.resolve("ctr");
+    }
+
+    /** Returns a command line of {@link #ctr} for this engine's Pods and images. */
+    List<String> ctrCommand(String... arguments) {
+        var client = Stream.of(ctr().toString(), "-a", socket().toString(), "-n", NAMESPACE);
+        return Stream.concat(client, Stream.of(arguments)).toList();
     }
 
     /** A symlink to the iptables program that the engine found. */

@@ -24,9 +24,6 @@ record EngineUninstaller(EngineDirectoryLayout files) {
     private static final Pattern SHIM_SOCKET = Pattern.compile(SHIMS + "/s/\\p{XDigit}+");
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
-    /** The containerd namespace of CRI containers. */
-    private static final String NAMESPACE = "k8s.io";
-
     /**
      * The entries of the engine directory that also exist when the cluster uses Docker instead of
      * containerd.
@@ -74,7 +71,10 @@ record EngineUninstaller(EngineDirectoryLayout files) {
      * in {@code address}, or since containerd 2 in {@code bootstrap.json}.
      */
     private void removeShimSockets() throws IOException {
-        var tasks = files.state().resolve("io.containerd.runtime.v2.task").resolve(NAMESPACE);
+        var tasks =
+                files.state()
+                        .resolve("io.containerd.runtime.v2.task")
+                        .resolve(EngineDirectoryLayout.NAMESPACE);
         for (var task : children(tasks)) {
             for (var file : List.of(task.resolve("address"), task.resolve("bootstrap.json"))) {
                 var socket = SHIM_SOCKET.matcher(Files.exists(file) ? Files.readString(file) : "");

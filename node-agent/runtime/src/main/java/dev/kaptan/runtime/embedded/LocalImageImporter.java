@@ -125,15 +125,7 @@ public final class LocalImageImporter {
     private String copy(String reference) throws IOException, InterruptedException {
         var log = Files.createTempFile("kaptan-import", ".log");
         var ctr =
-                new ProcessBuilder(
-                                files.ctr().toString(),
-                                "-a",
-                                files.socket().toString(),
-                                "-n",
-                                "k8s.io",
-                                "images",
-                                "import",
-                                "-")
+                new ProcessBuilder(files.ctrCommand("images", "import", "-"))
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(log.toFile())
                         .start();
