@@ -26,8 +26,8 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
 
     /** Returns a finder for this process's environment. */
     public static DockerEndpointFinder current() {
-        var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring("unix://".length()));
-        return new DockerEndpointFinder(System.getenv(), UserDirectories.home(), socket);
+        return new DockerEndpointFinder(
+                System.getenv(), UserDirectories.home(), NodeEngine.Docker.DEFAULT_SOCKET);
     }
 
     /**

@@ -71,12 +71,11 @@ public record EngineSelector(
     public static NodeEngine of(
             Path dataDirectory, @Nullable String requested, Function<Path, Ipv4Cidr> podRange) {
         boolean root = Platform.current().isContainerHost() && Platform.current().isRoot();
-        var socket = Path.of(NodeEngine.Docker.DEFAULT_HOST.substring(UNIX.length()));
         return new EngineSelector(
                         dataDirectory,
                         inNodeContainer(requested),
                         dockerHost(dataDirectory),
-                        socket,
+                        NodeEngine.Docker.DEFAULT_SOCKET,
                         root,
                         podRange)
                 .choose();

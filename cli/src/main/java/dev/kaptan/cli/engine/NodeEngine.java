@@ -23,14 +23,13 @@ public sealed interface NodeEngine {
      */
     record Docker(String host) implements NodeEngine {
 
-        public static final String DEFAULT_HOST = "unix:///var/run/docker.sock";
+        public static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
+        public static final String DEFAULT_HOST = "unix://" + DEFAULT_SOCKET;
         static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
 
         /** Returns whether this is the default socket and no engine is listening on it. */
         public boolean isMissing() {
-            return host.equals(DEFAULT_HOST)
-                    && !EngineSelector.acceptsConnections(
-                            Path.of(host.substring("unix://".length())));
+            return host.equals(DEFAULT_HOST) && !isLocal();
         }
 
         /** Returns whether the engine is currently running on this host. */
