@@ -1,8 +1,9 @@
 package dev.kaptan.cli.api;
 
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
 
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
@@ -31,10 +32,8 @@ public final class ApiClientFactory {
      * @param server replaces the URL in the kubeconfig, unless it is null
      */
     public static KubernetesClient client(Path kubeconfig, @Nullable String server) {
-        var config = Config.fromKubeconfig(kubeconfig.toFile());
-        if (server != null) {
-            config.setMasterUrl(server.replaceFirst("/?$", "/"));
-        }
+        var config =
+                KubernetesClientFactory.configure(new Credentials.Kubeconfig(kubeconfig, server));
         config.setRequestRetryBackoffLimit(0);
         // Allow for a slow TLS handshake. A stopped server still fails immediately.
         config.setConnectionTimeout(20_000);

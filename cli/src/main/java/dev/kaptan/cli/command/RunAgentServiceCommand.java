@@ -2,12 +2,13 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.cluster.ContainerEngineStarter;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.publish.PortPublisher;
 import dev.kaptan.cli.startup.StopSignal;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.service.HeapShrinker;
 
@@ -73,7 +74,8 @@ final class RunAgentServiceCommand implements Callable<Integer> {
         if (engine == null || publisherKubeconfig == null) {
             return null;
         }
-        var client = ApiClientFactory.client(publisherKubeconfig, server.toString());
+        var credentials = new Credentials.Kubeconfig(publisherKubeconfig, server.toString());
+        var client = KubernetesClientFactory.open(credentials, "port-publisher");
         return new PortPublisher(client, engine, true);
     }
 }

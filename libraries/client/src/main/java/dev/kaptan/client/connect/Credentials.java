@@ -8,8 +8,16 @@ import java.util.Objects;
 /** The credentials of a component for the API server. */
 public sealed interface Credentials {
 
-    /** Credentials from the current context of a kubeconfig file. */
-    record Kubeconfig(Path file) implements Credentials {
+    /**
+     * Credentials from the current context of a kubeconfig file.
+     *
+     * @param master replaces the server's address in the file, unless it is null
+     */
+    record Kubeconfig(Path file, @Nullable String master) implements Credentials {
+        public Kubeconfig(Path file) {
+            this(file, null);
+        }
+
         public Kubeconfig {
             Objects.requireNonNull(file, "file");
         }

@@ -81,7 +81,6 @@ public final class KubernetesClientFactory {
         config.setRequestTimeout((int) REQUEST_TIMEOUT.toMillis());
         // Disables fabric8's retries, so that the work queue sees the error and backs off per key.
         config.setRequestRetryBackoffLimit(0);
-        config.setClientKeyAlgo(keyAlgorithm(config));
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
         disableTokenRefresh(config);
         var builder = new KubernetesClientBuilder();
@@ -182,17 +181,29 @@ public final class KubernetesClientFactory {
         }
     }
 
-    private static Config configure(Credentials credentials) {
-        return switch (credentials) {
-            case Credentials.Kubeconfig(Path file) -> kubeconfig(file);
-            case Credentials.Explicit explicit -> explicit(explicit);
-        };
+    /**
+     * Reads the credentials, for a client with settings of its own.
+     *
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed
+     */
+    public static Config configure(Credentials credentials) {
+        var config =
+                switch (credentials) {
+                    case Credentials.Kubeconfig given -> kubeconfig(given.file(), given.master());
+                    case Credentials.Explicit explicit -> explicit(explicit);
+                };
+        config.setClientKeyAlgo(keyAlgorithm(config));
+        return config;
     }
 
-    private static Config kubeconfig(Path file) {
+    private static Config kubeconfig(Path file, @Nullable String master) {
         requireReadable("kubeconfig", file);
         try {
-            return Config.fromKubeconfig(file.toFile());
+            var config = Config.fromKubeconfig(file.toFile());
+            if (master != null) {
+                config.setMasterUrl(master.replaceFirst("/?$", "/"));
+            }
+            return config;
         } catch (RuntimeException malformed) {
             throw new UnusableCredentialsException(
                     "kubeconfig " + file + " does not parse: " + malformed.getMessage(), malformed);
