@@ -28,7 +28,7 @@ record CertificateProfile(
 
     /**
      * The key algorithm. EC keys are faster to generate, but some client libraries cannot read them
-     * in PKCS#8 form, so kubeconfigs use RSA.
+     * in PKCS#8 form, so the certificates that users pass to clients use RSA.
      */
     enum KeyType {
         EC,
@@ -45,21 +45,19 @@ record CertificateProfile(
         usages = Set.copyOf(usages);
     }
 
-    /**
-     * Returns the profile of a kubeconfig's client certificate, with an RSA key for compatibility.
-     */
+    /** Returns the profile of a user's client certificate, with an RSA key for compatibility. */
     static CertificateProfile client(String user, String... groups) {
         return new CertificateProfile(
                 user, List.of(groups), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.RSA);
     }
 
     /**
-     * Returns the profile of a client certificate for the API server. It uses an EC key, because no
-     * other client reads it.
+     * Returns the profile of a component's client certificate. It uses an EC key, because a new JVM
+     * needs up to a second for each RSA key.
      */
-    static CertificateProfile apiServerAsClient(String user) {
+    static CertificateProfile component(String user, String... groups) {
         return new CertificateProfile(
-                user, List.of(), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.EC);
+                user, List.of(groups), List.of(), List.of(), Set.of(Usage.CLIENT), KeyType.EC);
     }
 
     static CertificateProfile server(String name, List<String> dnsNames, List<String> addresses) {

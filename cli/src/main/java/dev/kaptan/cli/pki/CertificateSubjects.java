@@ -27,9 +27,9 @@ public record CertificateSubjects(
     public static final String NETWORK = "network.conf";
 
     static final CertificateProfile KUBELET_CLIENT =
-            CertificateProfile.apiServerAsClient("kube-apiserver-kubelet-client");
+            CertificateProfile.component("kube-apiserver-kubelet-client");
     static final CertificateProfile FRONT_PROXY_CLIENT =
-            CertificateProfile.apiServerAsClient("front-proxy-client");
+            CertificateProfile.component("front-proxy-client");
     static final CertificateProfile ETCD_CLIENT =
             CertificateProfile.client("kube-apiserver-etcd-client");
 
@@ -63,23 +63,23 @@ public record CertificateSubjects(
                 new Client(
                         "scheduler.conf",
                         internalServer,
-                        CertificateProfile.client("system:kube-scheduler")));
+                        CertificateProfile.component("system:kube-scheduler")));
         all.add(
                 new Client(
                         "controller-manager.conf",
                         internalServer,
-                        CertificateProfile.client("system:kube-controller-manager")));
+                        CertificateProfile.component("system:kube-controller-manager")));
         all.add(
                 new Client(
                         NETWORK,
                         internalServer,
-                        CertificateProfile.client("system:kaptan-network")));
+                        CertificateProfile.component("system:kaptan-network")));
         for (var node : nodes) {
             all.add(
                     new Client(
                             "kubelet-" + node.name() + ".conf",
                             internalServer,
-                            CertificateProfile.client(
+                            CertificateProfile.component(
                                     "system:node:" + node.name(), "system:nodes")));
         }
         return all;

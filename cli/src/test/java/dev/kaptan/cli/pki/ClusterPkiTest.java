@@ -3,6 +3,10 @@ package dev.kaptan.cli.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cli.api.ApiClientFactory;
+
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 
 class ClusterPkiTest {
@@ -150,5 +155,22 @@ class ClusterPkiTest {
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void theCommandsCanUseTheKeyOfEveryKubeconfig() throws Exception {
+        var pki = pkiAt(START);
+        pki.ensure(SUBJECTS);
+
+        var algorithms = new HashMap<String, String>();
+        for (var subject : SUBJECTS.clients()) {
+            try (var client = ApiClientFactory.client(pki.kubeconfig(subject.file()))) {
+                assertThat(SSLUtils.keyManagers(client.getConfiguration())).isNotEmpty();
+                algorithms.put(subject.file(), client.getConfiguration().getClientKeyAlgo());
+            }
+        }
+
+        assertThat(algorithms.remove("kubeconfig")).as("the key that users get").isEqualTo("RSA");
+        assertThat(algorithms.values()).containsOnly("EC");
     }
 }
