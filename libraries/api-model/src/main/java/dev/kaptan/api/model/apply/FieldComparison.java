@@ -57,6 +57,9 @@ record FieldComparison(FieldSet changed, FieldSet removed) {
         for (PathElement element : elements) {
             JsonNode one = before.get(element);
             JsonNode other = now.get(element);
+            if (Objects.equals(one, other)) {
+                continue;
+            }
             Schema part = OwnershipGranularity.childSchema(schema, element);
             boolean leaf =
                     OwnershipGranularity.of(part, one, other) == OwnershipGranularity.LEAF

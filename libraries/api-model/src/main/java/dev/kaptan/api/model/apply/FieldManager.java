@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Maintains an object's {@code metadata.managedFields} and performs server-side apply, like
@@ -111,7 +112,13 @@ public final class FieldManager {
                 FieldManagerIdentity.updater(name, writer.apiVersion(), writer.subresource());
         FieldComparison own = compare(live, object, writer.apiVersion());
         reconcileWithSchema(managedFields);
-        removeChangedFields(managedFields, live, object, null, true);
+        removeChangedFields(
+                managedFields,
+                object,
+                version ->
+                        version.equals(writer.apiVersion()) ? own : compare(live, object, version),
+                null,
+                true);
         FieldSet taken = own.changed().recursiveDifference(ignored).difference(UNMANAGED_FIELDS);
         if (!taken.isEmpty()) {
             VersionedFieldSet before = managedFields.get(self);
@@ -121,9 +128,13 @@ public final class FieldManager {
         managedFields.mergeOldest();
     }
 
+    /** Returns a shallow copy, which shares its values with the object. */
     private static ObjectNode withoutManagedFields(ObjectNode object) {
-        ObjectNode copy = object.deepCopy();
-        Json.ensureObject(copy, "metadata").remove("managedFields");
+        ObjectNode copy = Json.object().setAll(object);
+        ObjectNode metadata = copy.putObject("metadata");
+        if (object.get("metadata") instanceof ObjectNode all) {
+            metadata.setAll(all).remove("managedFields");
+        }
         return copy;
     }
 
@@ -177,8 +188,8 @@ public final class FieldManager {
      */
     private void removeChangedFields(
             ManagedFields managedFields,
-            ObjectNode old,
             ObjectNode object,
+            Function<String, FieldComparison> changesInVersion,
             @Nullable FieldManagerIdentity applier,
             boolean force) {
         Map<String, FieldComparison> comparisons = new HashMap<>();
@@ -192,8 +203,7 @@ public final class FieldManager {
                 managedFields.remove(owner.getKey());
                 continue;
             }
-            FieldComparison changes =
-                    comparisons.computeIfAbsent(version, each -> compare(old, object, each));
+            FieldComparison changes = comparisons.computeIfAbsent(version, changesInVersion);
             FieldSet fields = owner.getValue().fields();
             FieldSet taken = fields.intersection(changes.changed());
             if (!taken.isEmpty() && !owner.getKey().name().equals(YieldingFieldManager.NAME)) {
@@ -247,7 +257,7 @@ public final class FieldManager {
 
     private ObjectNode merge(ObjectNode live, ObjectNode config, boolean force) {
         ManagedFields managedFields = ManagedFields.of(live);
-        ObjectNode plain = withoutManagedFields(live);
+        ObjectNode plain = withoutManagedFields(live).deepCopy();
         if (managedFields.isEmpty()) {
             record(managedFields, empty(live), plain, BEFORE_FIRST_APPLY);
         }
@@ -263,7 +273,8 @@ public final class FieldManager {
         managedFields.put(self, new VersionedFieldSet(fields, writer.apiVersion(), before));
         ObjectNode merged = StructuredMerge.merge(plain, config, retained.schema());
         ObjectNode object = last == null ? merged : prune(merged, managedFields, last);
-        removeChangedFields(managedFields, plain, object, self, force);
+        removeChangedFields(
+                managedFields, object, version -> compare(plain, object, version), self, force);
         boolean changed = !FieldComparison.isEqual(plain, object);
         managedFields.put(
                 self,

@@ -155,6 +155,9 @@ final class FieldSet {
     }
 
     FieldSet intersection(FieldSet other) {
+        if (other.isEmpty()) {
+            return EMPTY;
+        }
         var both = new TreeSet<>(members);
         both.retainAll(other.members);
         var shared = new TreeMap<PathElement, FieldSet>();
@@ -174,6 +177,9 @@ final class FieldSet {
     }
 
     private FieldSet difference(FieldSet other, boolean below) {
+        if (other.isEmpty()) {
+            return this;
+        }
         var left = new TreeSet<>(members);
         left.removeAll(other.members);
         var rest = new TreeMap<PathElement, FieldSet>();
