@@ -14,15 +14,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Simulated nodes in any cluster, labelled {@value #LABEL}. They send heartbeats. */
+/** Simulated nodes in any cluster, labelled {@value #LABEL}. */
 public final class BenchmarkNodes implements AutoCloseable {
 
-    static final String LABEL = "benchmark.kaptan.dev/simulated";
+    public static final String LABEL = "benchmark.kaptan.dev/simulated";
 
     private static final long HEARTBEAT_SECONDS = 10;
 
@@ -34,15 +35,28 @@ public final class BenchmarkNodes implements AutoCloseable {
 
     /** Registers nodes that run their Pods. */
     public static BenchmarkNodes running(KubernetesClient client, int count) {
-        return new BenchmarkNodes(client, count, true);
+        var created = new BenchmarkNodes(client, count);
+        created.nodes.runPods();
+        return created.withHeartbeats();
     }
 
     /** Registers nodes whose Pods stay Pending, which leaves the CPU to the control plane. */
     public static BenchmarkNodes passive(KubernetesClient client, int count) {
-        return new BenchmarkNodes(client, count, false);
+        var created = new BenchmarkNodes(client, count);
+        created.informers.stop(WatchedResource.of(Pod.class));
+        return created.withHeartbeats();
     }
 
-    private BenchmarkNodes(KubernetesClient client, int count, boolean runPods) {
+    /** Only registers the nodes. The caller sends their heartbeats. */
+    public static BenchmarkNodes registered(KubernetesClient client, int count) {
+        return new BenchmarkNodes(client, count);
+    }
+
+    public static List<String> names(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "benchmark-" + i).toList();
+    }
+
+    private BenchmarkNodes(KubernetesClient client, int count) {
         this.client = client;
         var clock = Clock.systemUTC();
         events =
@@ -51,9 +65,7 @@ public final class BenchmarkNodes implements AutoCloseable {
         informers = new SharedInformers(client, events.skips());
         nodes =
                 new SimulatedNodes(
-                        IntStream.range(0, count)
-                                .mapToObj(number -> "benchmark-" + number)
-                                .toList(),
+                        names(count),
                         Map.of(LABEL, "true"),
                         informers,
                         new SimulationContext(
@@ -64,15 +76,14 @@ public final class BenchmarkNodes implements AutoCloseable {
                                 DelayScheduler.over(timers)));
         deleteNodes(); // those of an interrupted run
         nodes.register(false);
-        if (runPods) {
-            nodes.runPods();
-        } else {
-            informers.stop(WatchedResource.of(Pod.class));
-        }
+    }
+
+    private BenchmarkNodes withHeartbeats() {
         informers.start();
         var unused =
                 timers.scheduleWithFixedDelay(
                         nodes::sendHeartbeats, 0, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+        return this;
     }
 
     private void deleteNodes() {

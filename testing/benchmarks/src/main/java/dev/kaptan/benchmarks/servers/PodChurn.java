@@ -2,6 +2,7 @@ package dev.kaptan.benchmarks.servers;
 
 import dev.kaptan.benchmarks.ClosedLoopLoad;
 import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.benchmarks.kubernetes.BenchmarkNodes;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ final class PodChurn {
     private static final String POD =
             """
             {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":{
+             "nodeSelector":{"%s":"true"},
              "terminationGracePeriodSeconds":0,"containers":[{"name":"c","image":"busybox:1.36"}]}}
             """;
 
@@ -48,7 +50,7 @@ final class PodChurn {
             throws IOException {
         var name = "churn-" + client + "-" + step / 2;
         if (step % 2 == 0) {
-            connection.post(PODS, POD.formatted(name));
+            connection.post(PODS, POD.formatted(name, BenchmarkNodes.LABEL));
         } else {
             connection.delete(PODS + "/" + name);
         }

@@ -37,8 +37,15 @@ final class RawHttpConnection implements AutoCloseable {
     static final class HttpStatusException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        HttpStatusException(String message) {
+        private final int code;
+
+        HttpStatusException(int code, String message) {
             super(message);
+            this.code = code;
+        }
+
+        int code() {
+            return code;
         }
     }
 
@@ -75,7 +82,7 @@ final class RawHttpConnection implements AutoCloseable {
             var text = new String(response.body().readNBytes(KEPT_BYTES), UTF_8);
             discard(response.body());
             throw new HttpStatusException(
-                    method + " " + path + ": " + response.code() + " " + text);
+                    response.code(), method + " " + path + ": " + response.code() + " " + text);
         }
         return discard(response.body());
     }
@@ -93,7 +100,7 @@ final class RawHttpConnection implements AutoCloseable {
         write("GET", path, "application/json", "");
         var response = Http1Response.read("GET", input);
         if (response.code() != 200) {
-            throw new HttpStatusException("GET " + path + ": " + response.code());
+            throw new HttpStatusException(response.code(), "GET " + path + ": " + response.code());
         }
         for (int read = response.body().read(buffer);
                 read >= 0;

@@ -33,7 +33,7 @@ public final class ScaleBenchmark implements Benchmark {
     private static final String MEMORY = "Resident memory, MB";
 
     @Option(names = "--pods", split = ",", description = "The sizes, with 30 Pods per Node")
-    private List<Integer> sizes = List.of(100, 1000, 3000, 10_000, 30_000);
+    private List<Integer> sizes = List.of(100, 1000, 5000, 30_000);
 
     @Option(names = "--churn-seconds", description = "How long to change 20 Pods per second")
     private int churnSeconds = 30;
@@ -107,8 +107,9 @@ public final class ScaleBenchmark implements Benchmark {
                                 launcher.process(),
                                 directory.resolve("gc-" + System.nanoTime() + ".log"))
                         : null;
-        var nodes = BenchmarkNodes.running(cluster.client(), nodesFor(pods));
-        try {
+        try (var _ = new KubeletStubs(cluster, BenchmarkNodes.names(nodesFor(pods)))) {
+            var nodes = BenchmarkNodes.registered(cluster.client(), nodesFor(pods));
+            nodes.stop();
             RunningCluster.await("the Nodes", Duration.ofSeconds(1), nodes::areSchedulable);
             double seconds = secondsUntilReady(cluster, pods);
             double p99 = PodChurn.p99Millis(cluster.endpoint(), churn);
@@ -117,8 +118,6 @@ public final class ScaleBenchmark implements Benchmark {
                     server.residentMegabytes(),
                     p99,
                     pauses == null ? Double.NaN : pauses.longestMillis());
-        } finally {
-            nodes.stop();
         }
     }
 
