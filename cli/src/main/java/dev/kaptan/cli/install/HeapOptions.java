@@ -29,7 +29,13 @@ public final class HeapOptions {
                     "-XX:MinHeapFreeRatio=20",
                     "-XX:MaxHeapFreeRatio=50",
                     "-XX:InitiatingHeapOccupancyPercent=70",
-                    "-XX:GCTimeRatio=4",
+                    // G1 scales this goal down for a heap far below its limit, and doubles a heap
+                    // that misses it. The pauses of one mixed collection must not be enough.
+                    "-XX:GCTimeRatio=1",
+                    // G1 would give 60% of the heap to new objects, and all of it becomes resident.
+                    "-XX:MaxNewSize=192m",
+                    // The Pods of one workload repeat most of their strings.
+                    "-XX:+UseStringDeduplication",
                     "-XX:G1HeapRegionSize=2m");
 
     private HeapOptions() {}
