@@ -2,6 +2,7 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.cluster.SurplusNodeRemover;
+import dev.kaptan.cli.config.AdvertiseAddressChecker;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.EtcdOptions;
@@ -30,8 +31,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -111,7 +110,10 @@ public final class RunClusterCommand implements Callable<Integer> {
                         Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)),
                         config.release(),
                         BuiltInComponent.parseAll(config.get(ClusterSetting.DISABLE)));
-        requireLocalAddress(options.advertiseAddress());
+        var problem = AdvertiseAddressChecker.problem(options.advertiseAddress());
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get());
+        }
         return options;
     }
 
@@ -154,17 +156,6 @@ public final class RunClusterCommand implements Callable<Integer> {
                             .formatted(chosen.podRange(), pods));
         }
         return chosen;
-    }
-
-    private static void requireLocalAddress(@Nullable String address) throws IOException {
-        if (address != null
-                && NetworkInterface.getByInetAddress(InetAddress.getByName(address)) == null) {
-            throw new IllegalArgumentException(
-                    "--apiserver-advertise-address: this host does not have the address "
-                            + address
-                            + "; run ip address to list its addresses, or use"
-                            + " --apiserver-advertise-address none to return to loopback");
-        }
     }
 
     /** Records the store's endpoints for later commands, and reports that the cluster is ready. */

@@ -1,8 +1,12 @@
 package dev.kaptan.cli.doctor;
 
+import dev.kaptan.cli.config.AdvertiseAddressChecker;
+import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.DockerEndpointFinder;
 import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.platform.DoctorReportPrinter;
 import dev.kaptan.cli.platform.NodeContainerEnvironment;
@@ -21,7 +25,7 @@ import java.util.Map;
 public record DoctorChecks(
         ClusterHandle cluster, DoctorReportPrinter diagnosis, Map<String, String> environment) {
 
-    private static final Path DOCKER_SOCKET = Path.of("/var/run/docker.sock");
+    private static final Path DOCKER_SOCKET = NodeEngine.Docker.DEFAULT_SOCKET;
     private static final long MIN_FREE_BYTES = 1L << 30;
     private static final int EVICTION_PERCENT = 90;
 
@@ -40,6 +44,14 @@ public record DoctorChecks(
                         layout.engine().resolve("tools"));
         checkClock();
         checkProxy();
+        checkAdvertiseAddress();
+    }
+
+    /** A running cluster stays Ready when the host loses the address, but exec and logs fail. */
+    private void checkAdvertiseAddress() throws IOException {
+        var config = new ConfigFile(cluster.directory()).readAnyFormat();
+        AdvertiseAddressChecker.problem(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS))
+                .ifPresent(diagnosis::problem);
     }
 
     private void checkEngine() {
@@ -87,7 +99,11 @@ public record DoctorChecks(
         long free = disk.getUsableSpace();
         long used = disk.getTotalSpace() - disk.getFreeSpace();
         long percent = 100 * used / Math.max(1, used + free);
-        var advice = ": free up space, or choose another --data-dir";
+        var advice =
+                NodeContainerEnvironment.isPresent()
+                        ? ": free up space in the Docker engine, for example with docker system"
+                              + " prune"
+                        : ": free up space, or choose another --data-dir";
         if (free < MIN_FREE_BYTES) {
             diagnosis.problem(
                     "only %d MiB are free for %s%s"
