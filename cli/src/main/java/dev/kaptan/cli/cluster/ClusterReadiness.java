@@ -7,6 +7,7 @@ import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgressReporter;
+import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 
@@ -45,6 +46,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
     /** The kubelet's NotReady message while the Pod network is not ready. */
     private static final String NO_NETWORK = "container runtime network not ready";
+
+    /** The message of etcd's {@code ErrNoSpace}. */
+    private static final String NO_SPACE = "database space exceeded";
 
     /**
      * A node's Ready condition.
@@ -136,7 +140,9 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
                 messages++;
                 progress.accept(
-                        last.isEmpty() ? "Waiting for the API server" : "Waiting for the nodes");
+                        last.isEmpty()
+                                ? "Waiting for the API server: " + whyNotReady(client)
+                                : "Waiting for the nodes");
             }
             if (last.isPresent()
                     && last.get().names().containsAll(names)
@@ -149,8 +155,8 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         return last.map(found -> found.withUnreported(names))
                 .orElseThrow(() ->
                         new StartupException(
-                                "the cluster was not ready after %d s: see the log"
-                                        .formatted(timeout.get().toSeconds()),
+                                "the cluster was not ready after %d s: %s; see the log"
+                                        .formatted(timeout.get().toSeconds(), whyNotReady(client)),
                                 null));
     }
 
@@ -180,6 +186,22 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                     : Optional.of(since(start, client.nodes().list().getItems()));
         } catch (KubernetesClientException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns the API server's failing readiness checks in one line. */
+    private static String whyNotReady(KubernetesClient client) {
+        try {
+            client.raw(ApiClientFactory.READYZ_PATH);
+            return "the controllers have not created the default ServiceAccount";
+        } catch (KubernetesClientException e) {
+            var reason =
+                    FailureMessage.of(e)
+                            .lines()
+                            .filter(line -> !line.startsWith("[+]"))
+                            .map(line -> line.replace("[-]", ""))
+                            .collect(Collectors.joining("; "));
+            return reason.contains(NO_SPACE) ? "the store's disk or its quota is full" : reason;
         }
     }
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -73,13 +75,17 @@ class UnreportedNodesTest {
     }
 
     private void serve(String path, String body) {
+        serve(path, 200, body);
+    }
+
+    private void serve(String path, int code, String body) {
         server.createContext(
                 path,
                 exchange -> {
                     try (exchange) {
                         requests.add(exchange.getRequestURI().toString());
                         exchange.getResponseHeaders().set("Content-Type", "application/json");
-                        exchange.sendResponseHeaders(200, body.length());
+                        exchange.sendResponseHeaders(code, body.length());
                         exchange.getResponseBody().write(body.getBytes(UTF_8));
                     }
                 });
@@ -116,5 +122,17 @@ class UnreportedNodesTest {
         assertThatThrownBy(this::await)
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("the cluster was not ready after 2 s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "no leader, engine failed: no leader",
+        "etcdserver: mvcc: database space exceeded, the store's disk or its quota is full"
+    })
+    void aFailedStartNamesTheFailingCheck(String cause, String reason) {
+        serve("/readyz", 500, "[+]ping ok\n[-]engine failed: " + cause + "\n");
+
+        assertThatThrownBy(this::await)
+                .hasMessage("the cluster was not ready after 2 s: " + reason + "; see the log");
     }
 }
