@@ -66,8 +66,8 @@ public final class FieldManager {
     }
 
     /**
-     * Updates field ownership for a write other than an apply. If a list item lacks its keys,
-     * leaves ownership unchanged and lets validation report the error.
+     * Updates field ownership for a write other than an apply. If an item of a changed list lacks
+     * its keys, leaves ownership unchanged and lets validation report the error.
      *
      * @param live the current object, or null on create
      * @param object the new object; its {@code managedFields} are modified
