@@ -102,7 +102,7 @@ public record DoctorChecks(
         var advice =
                 NodeContainerEnvironment.isPresent()
                         ? ": free up space in the Docker engine, for example with docker system"
-                              + " prune"
+                                + " prune"
                         : ": free up space, or choose another --data-dir";
         if (free < MIN_FREE_BYTES) {
             diagnosis.problem(
