@@ -7,9 +7,9 @@ import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgressReporter;
-import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
+import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
@@ -17,12 +17,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -191,18 +194,33 @@ public record ClusterReadiness(List<NodeReport> nodes) {
 
     /** Returns the API server's failing readiness checks in one line. */
     private static String whyNotReady(KubernetesClient client) {
+        // Not client.raw, whose exception lacks a body that is no Status.
+        var http = client.getHttpClient();
+        var request =
+                http.newHttpRequestBuilder()
+                        .uri(
+                                URI.create(client.getMasterUrl().toString())
+                                        .resolve(ApiClientFactory.READYZ_PATH))
+                        .timeout(REPORT_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+                        .build();
         try {
-            client.raw(ApiClientFactory.READYZ_PATH);
-            return "the controllers have not created the default ServiceAccount";
-        } catch (KubernetesClientException e) {
-            var reason =
-                    FailureMessage.of(e)
-                            .lines()
-                            .filter(line -> !line.startsWith("[+]"))
-                            .map(line -> line.replace("[-]", ""))
-                            .collect(Collectors.joining("; "));
-            return reason.contains(NO_SPACE) ? "the store's disk or its quota is full" : reason;
+            var response = http.sendAsync(request, String.class).join();
+            return response.isSuccessful()
+                    ? "the controllers have not created the default ServiceAccount"
+                    : failingChecks(response.body());
+        } catch (CompletionException e) {
+            return RootCause.message(e);
         }
+    }
+
+    private static String failingChecks(String readyz) {
+        if (readyz.contains(NO_SPACE)) {
+            return "the store's disk or its quota is full";
+        }
+        return readyz.lines()
+                .filter(line -> !line.startsWith("[+]"))
+                .map(line -> line.replace("[-]", ""))
+                .collect(Collectors.joining("; "));
     }
 
     /** Returns whether the default ServiceAccount exists; without it, Pods are rejected. */
