@@ -3,6 +3,8 @@ package dev.kaptan.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.testing.OlderJavaHomes;
+
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +100,7 @@ class ExampleProjectsIT {
         var home =
                 java == 25
                         ? Path.of(System.getProperty("java.home"))
-                        : OlderJavaTest.javaHome(Integer.toString(java));
+                        : OlderJavaHomes.of(Integer.toString(java));
         assumeThat(home.resolve("bin/java")).as("Java " + java + " is installed").isExecutable();
         var output = project.resolve("output");
         var maven =

@@ -3,6 +3,8 @@ package dev.kaptan.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.testing.OlderJavaHomes;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,7 +118,7 @@ class OlderJavaTest {
 
     /** Returns the output of the tests. */
     private String run(String version, String... tests) throws Exception {
-        Path java = javaHome(version).resolve("bin/java");
+        Path java = OlderJavaHomes.of(version).resolve("bin/java");
         assumeThat(java).as("Java " + version + " is installed").isExecutable();
         var command =
                 new ArrayList<>(
@@ -142,12 +144,5 @@ class OlderJavaTest {
             process.destroyForcibly();
         }
         return Files.readString(output.toPath());
-    }
-
-    /** Returns the JVM where {@code tools/install-test-tools} installs it. */
-    static Path javaHome(String version) {
-        String directory =
-                System.getenv().getOrDefault("KAPTAN_TEST_JAVA", "/usr/local/lib/kaptan-test/java");
-        return Path.of(directory, version);
     }
 }

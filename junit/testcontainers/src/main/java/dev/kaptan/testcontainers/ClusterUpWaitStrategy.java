@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Waits until {@code kaptan up} has succeeded. Unlike a wait for a log message, it fails as soon as
- * the container exits, and with the reason.
+ * the container exits.
  */
 final class ClusterUpWaitStrategy extends AbstractWaitStrategy {
 
@@ -31,11 +31,10 @@ final class ClusterUpWaitStrategy extends AbstractWaitStrategy {
                             getRateLimiter()
                                     .getWhenReady(() -> isUp() || !waitStrategyTarget.isRunning()));
         } catch (TimeoutException e) {
-            throw new ContainerLaunchException(
-                    "the cluster is not up after " + startupTimeout + ": " + output(), e);
+            throw new ContainerLaunchException("the cluster is not up after " + startupTimeout, e);
         }
         if (!isUp()) {
-            throw new ContainerLaunchException("the cluster did not start: " + output());
+            throw new ContainerLaunchException("the container has exited");
         }
         var problems =
                 output().lines().filter(MANIFEST_PROBLEM.asPredicate()).map(String::strip).toList();

@@ -65,6 +65,8 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
     private final Map<String, ServicePortForwarder> forwarders = new HashMap<>();
     private int manifestCount;
     private boolean localImages = true;
+    private boolean starting;
+    private String outputOfFailedStart = "";
 
     /** Creates a cluster of the {@link #DEFAULT_IMAGE}. */
     public KaptanContainer() {
@@ -181,7 +183,7 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
      * Starts the cluster.
      *
      * @throws ContainerLaunchException if the image is missing or the cluster does not start; its
-     *     causes have the reason
+     *     message has the container's output
      */
     @Override
     public void start() {
@@ -197,7 +199,19 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
                         e);
             }
         }
-        super.start();
+        starting = true;
+        outputOfFailedStart = "";
+        try {
+            super.start();
+        } catch (ContainerLaunchException e) {
+            // Testcontainers reports an early exit without its reason, and skips the wait strategy.
+            throw outputOfFailedStart.isEmpty()
+                    ? e
+                    : new ContainerLaunchException(
+                            "the cluster did not start: " + outputOfFailedStart, e);
+        } finally {
+            starting = false;
+        }
     }
 
     /**
@@ -257,6 +271,9 @@ public class KaptanContainer extends GenericContainer<KaptanContainer> {
 
     @Override
     protected synchronized void containerIsStopping(InspectContainerResponse containerInfo) {
+        if (starting) {
+            outputOfFailedStart = getLogs().strip();
+        }
         forwarders.values().forEach(GenericContainer::stop);
         forwarders.clear();
     }

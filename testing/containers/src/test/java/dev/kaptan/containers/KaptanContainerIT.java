@@ -2,8 +2,11 @@ package dev.kaptan.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.testcontainers.KaptanContainer;
+import dev.kaptan.testing.ExternalCommand;
+import dev.kaptan.testing.OlderJavaHomes;
 import dev.kaptan.testing.SimulatedDesktop;
 
 import io.fabric8.kubernetes.client.Config;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.utility.MountableFile;
 
 import java.io.IOException;
@@ -21,11 +25,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 @ExtendWith(DesktopExtension.class)
 class KaptanContainerIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private static final String SHOP_PROGRAM =
+            """
+            import dev.kaptan.testcontainers.KaptanContainer;
+            import java.net.URI;
+            import java.util.concurrent.TimeUnit;
+            import org.rnorth.ducttape.unreliables.Unreliables;
+            import org.testcontainers.utility.MountableFile;
+
+            class Shop {
+                public static void main(String[] args) {
+                    var manifests = MountableFile.forClasspathResource("shop.yaml");
+                    try (var cluster = new KaptanContainer().withManifests(manifests)) {
+                        cluster.start();
+                        int port = cluster.getServicePort("default", "shop", 80);
+                        var url = URI.create("http://" + cluster.getHost() + ":" + port);
+                        var page = Unreliables.retryUntilSuccess(2, TimeUnit.MINUTES, () -> {
+                            Thread.sleep(200);
+                            return new String(url.toURL().openStream().readAllBytes());
+                        });
+                        System.out.println("Java " + Runtime.version().feature() + ": " + page);
+                    }
+                }
+            }
+            """;
 
     @Test
     void aLocalImageServesThroughAServiceAndAnIngressAndKeepsItsClaim(SimulatedDesktop desktop)
@@ -84,11 +114,31 @@ class KaptanContainerIT {
     }
 
     @Test
+    void aProgramOnJava17ReachesAService(SimulatedDesktop desktop, @TempDir Path project)
+            throws IOException {
+        var java = OlderJavaHomes.of("17").resolve("bin/java");
+        assumeThat(java).as("Java 17 is installed").isExecutable();
+        TestWebServer.buildImage(desktop, "shop:1", "open");
+        var program = Files.writeString(project.resolve("Shop.java"), SHOP_PROGRAM);
+
+        var output =
+                ExternalCommand.of(
+                                java.toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                program.toString())
+                        .run(Duration.ofMinutes(6))
+                        .orThrow();
+
+        assertThat(output).contains("Java 17: open");
+    }
+
+    @Test
     void anInvalidOptionFailsTheStartWithItsReason() {
         try (var cluster = new KaptanContainer().withKubernetesVersion("1.2")) {
             assertThatThrownBy(cluster::start)
                     .isInstanceOf(ContainerLaunchException.class)
-                    .hasStackTraceContaining("1.34");
+                    .hasMessageContaining("1.34");
         }
     }
 
@@ -109,8 +159,27 @@ class KaptanContainerIT {
     @Test
     void aContainerWithoutPrivilegesSaysSo() {
         try (var cluster = new KaptanContainer().withPrivilegedMode(false)) {
-            assertThatThrownBy(cluster::start)
-                    .hasStackTraceContaining("start it with --privileged");
+            assertThatThrownBy(cluster::start).hasMessageContaining("start it with --privileged");
+        }
+    }
+
+    @Test
+    void aContainerThatExitsBeforeItsPortsAreMappedReportsItsOutput() {
+        var cluster =
+                new KaptanContainer() {
+                    /** Testcontainers calls this between the start and its first inspection. */
+                    @Override
+                    public void followOutput(Consumer<OutputFrame> consumer) {
+                        getDockerClient()
+                                .waitContainerCmd(getContainerId())
+                                .start()
+                                .awaitStatusCode(1, TimeUnit.MINUTES);
+                    }
+                };
+        try (cluster) {
+            cluster.withPrivilegedMode(false).withLogConsumer(frame -> {});
+
+            assertThatThrownBy(cluster::start).hasMessageContaining("start it with --privileged");
         }
     }
 }
