@@ -3,6 +3,7 @@ package dev.kaptan.cli.container;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DurableFiles;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
@@ -12,6 +13,8 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -92,30 +95,64 @@ public final class ContainerCluster implements AutoCloseable {
     public int up(ClusterConfig config, Set<ClusterSetting> specified)
             throws IOException, InterruptedException {
         var spec = NodeContainerSpec.of(config, System.getenv());
-        boolean running = isRunning();
-        if (!running) {
-            startContainer(spec);
-            importFiles();
-        }
-        var command = new ArrayList<>(List.of("up"));
-        for (var setting : specified) {
-            if (setting != ClusterSetting.ENGINE) {
-                command.add(
-                        setting.flag()
-                                + "="
-                                + (config.isSet(setting)
-                                        ? config.get(setting)
-                                        : ClusterConfig.NONE));
-            }
-        }
-        int code = run(command);
+        var command = upCommand(config, specified);
+        int code = isRunning() ? run(command) : start(spec, config, command);
         if (code == 0) {
-            container.shell(
-                    "echo \"$1\" >" + RUNNING_MARKER + " && sync " + RUNNING_MARKER + " /data",
-                    name);
             exportFiles();
         }
         return code;
+    }
+
+    private static List<String> upCommand(ClusterConfig config, Set<ClusterSetting> specified) {
+        var command = new ArrayList<>(List.of("up"));
+        for (var setting : specified) {
+            if (setting != ClusterSetting.ENGINE) {
+                var value = config.isSet(setting) ? config.get(setting) : ClusterConfig.NONE;
+                command.add(setting.flag() + "=" + value);
+            }
+        }
+        return command;
+    }
+
+    /**
+     * Saves the options and the marker first, because the cluster keeps starting if this process is
+     * interrupted. A failed start reverts both.
+     */
+    private int start(NodeContainerSpec spec, ClusterConfig config, List<String> command)
+            throws IOException, InterruptedException {
+        startContainer(spec);
+        var file = cluster.layout().config();
+        var saved = Files.exists(file) ? Files.readString(file) : null;
+        new ConfigFile(cluster.directory())
+                .write(config.with(ClusterSetting.ENGINE, ClusterConfig.NONE));
+        int code = 1;
+        try {
+            importFiles();
+            container.shell(
+                    "echo \"$1\" >" + RUNNING_MARKER + " && sync " + RUNNING_MARKER + " /data",
+                    name);
+            code = run(command);
+        } finally {
+            if (code != 0) {
+                restore(file, saved);
+            }
+        }
+        if (code != 0) {
+            removeMarker();
+        }
+        return code;
+    }
+
+    private static void restore(Path file, @Nullable String content) throws IOException {
+        if (content == null) {
+            Files.delete(file);
+        } else {
+            DurableFiles.replace(file, content);
+        }
+    }
+
+    private void removeMarker() throws IOException, InterruptedException {
+        container.shell("rm -f " + RUNNING_MARKER + " && sync /data");
     }
 
     private void startContainer(NodeContainerSpec spec) throws IOException, InterruptedException {
@@ -159,9 +196,7 @@ public final class ContainerCluster implements AutoCloseable {
         var files = new ArrayList<>(cluster.layout().userFiles());
         // The directory must be marked as Kaptan's before it holds other files.
         files.add(cluster.layout().marker());
-        if (Files.exists(cluster.layout().config())) {
-            files.add(cluster.layout().config());
-        }
+        files.add(cluster.layout().config());
         var script =
                 """
                 mkdir -p "$1" && cd "$1" || exit
@@ -222,7 +257,7 @@ public final class ContainerCluster implements AutoCloseable {
             System.out.println("Kaptan is not running.");
             return 0;
         }
-        container.shell("rm -f " + RUNNING_MARKER + " && sync /data");
+        removeMarker();
         return run(List.of("down"));
     }
 

@@ -111,15 +111,36 @@ class DockerDesktopIT {
         succeed("tar -cT /dev/null | docker import --platform linux/s390x - foreign:1");
         assertThat(fail("KAPTAN_NODE_IMAGE=foreign:1 kaptan up"))
                 .contains("the image foreign:1 is for s390x");
+        assertThat(fail("kaptan up --port " + apiPort + " --state-port " + apiPort))
+                .contains(String.valueOf(apiPort));
+        assertThat(directory.resolve("home/.local/share/kaptan/default/config.yaml"))
+                .doesNotExist();
     }
 
     @Test
     @Order(3)
-    void podsSeeASharedDirectoryAndTheNewestImageOfATag() {
-        var shared = desktop.sharedDirectory().resolve("site");
+    void theNextStartCompletesAnInterruptedOneWithItsOptions() {
         succeed(
-                "mkdir -p %s && echo shared >%1$s/file && kaptan up --port %d --mount %1$s"
-                        .formatted(shared, apiPort));
+                """
+                mkdir -p %s && echo shared >%1$s/file
+                kaptan up --port %d --mount %1$s >/dev/null 2>&1 &
+                until docker exec $(docker ps -q) sh -c 'grep -qs [S]upervisorMain /proc/*/cmdline'
+                do kill -0 $!; sleep 0.1; done
+                kill -9 $!
+                """
+                        .formatted(sharedSite(), apiPort));
+
+        assertThat(succeed("kaptan up")).doesNotContain("Creating the container");
+        assertThat(succeed("kaptan kubectl cluster-info")).contains(":" + apiPort);
+    }
+
+    private static Path sharedSite() {
+        return desktop.sharedDirectory().resolve("site");
+    }
+
+    @Test
+    @Order(4)
+    void podsSeeASharedDirectoryAndTheNewestImageOfATag() {
         buildImage("first");
         succeed(
                 """
@@ -138,7 +159,7 @@ class DockerDesktopIT {
                 EOF
                 kaptan kubectl expose deployment web --type LoadBalancer --port %d --target-port 80
                 """
-                        .formatted(shared, webPort));
+                        .formatted(sharedSite(), webPort));
         awaitOutput(CURL + "localhost:" + webPort + "/site/file", "shared");
         awaitOutput(CURL + "localhost:" + webPort, "first");
 
@@ -165,7 +186,7 @@ class DockerDesktopIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aServiceGetsATakenPortOnlyWhenItBecomesFree() {
         succeed(
                 "kaptan kubectl expose deployment web --name late --type LoadBalancer --port %d --target-port 80"
@@ -182,7 +203,7 @@ class DockerDesktopIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void podsReachAServerOnTheHostsLoopback() throws IOException {
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -206,7 +227,7 @@ class DockerDesktopIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void commandsReadAndWriteTheHostsFiles() {
         succeed("kaptan kubectl create configmap kept");
         assertThat(succeed("kaptan backup cluster.backup")).contains(" in cluster.backup ");
@@ -222,7 +243,7 @@ class DockerDesktopIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void afterAPowerLossTheClusterReturnsByItself() {
         succeed("kaptan kubectl create configmap acknowledged");
         desktop.powerOff();
