@@ -28,11 +28,12 @@ record CsrSigner(ClusterSigningCa authority, KubernetesClient client, InstantSou
                 reason.isEmpty()
                         ? withCertificate(
                                 request,
-                                authority.sign(
-                                        signed,
-                                        spec.getUsages(),
-                                        requestedDuration(request),
-                                        clock.instant()))
+                                new CertificateIssuer(authority)
+                                        .sign(
+                                                signed,
+                                                spec.getUsages(),
+                                                requestedDuration(request),
+                                                clock.instant()))
                         : failed(request, reason);
         client.resource(response).updateStatus();
         return ReconcileResult.done();

@@ -11,10 +11,7 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerInterceptor;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,8 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-
-import javax.net.ssl.SSLException;
 
 /** Serves etcd's gRPC API and HTTP status endpoints on one port. */
 public final class GrpcServer implements AutoCloseable {
@@ -107,7 +102,7 @@ public final class GrpcServer implements AutoCloseable {
         var tls = settings.tls();
         builder.protocolNegotiator(
                 new SharedPortProtocolNegotiator(
-                        tls == null ? null : sslContext(tls),
+                        tls == null ? null : ServerSslContexts.of(tls),
                         new StatusEndpoints(store, metrics),
                         executor));
         server = builder.build().start();
@@ -194,18 +189,5 @@ public final class GrpcServer implements AutoCloseable {
                 + listen.getHostString()
                 + ":"
                 + listen.getPort();
-    }
-
-    private static SslContext sslContext(GrpcSettings.Tls tls) throws IOException {
-        try {
-            var context = GrpcSslContexts.forServer(tls.certificate().toFile(), tls.key().toFile());
-            var clientCa = tls.clientCa();
-            if (clientCa != null) {
-                context.trustManager(clientCa.toFile()).clientAuth(ClientAuth.REQUIRE);
-            }
-            return context.build();
-        } catch (IllegalArgumentException e) {
-            throw new SSLException(e.getMessage(), e);
-        }
     }
 }
