@@ -1,7 +1,7 @@
 package dev.kaptan.cli.api;
 
+import dev.kaptan.client.connect.ClientConfigReader;
 import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.NameValidatingClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,8 +32,7 @@ public final class ApiClientFactory {
      * @param server replaces the URL in the kubeconfig, unless it is null
      */
     public static KubernetesClient client(Path kubeconfig, @Nullable String server) {
-        var config =
-                KubernetesClientFactory.configure(new Credentials.Kubeconfig(kubeconfig, server));
+        var config = ClientConfigReader.read(new Credentials.Kubeconfig(kubeconfig, server));
         config.setRequestRetryBackoffLimit(0);
         // Allow for a slow TLS handshake. A stopped server still fails immediately.
         config.setConnectionTimeout(20_000);

@@ -16,9 +16,6 @@ import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -74,7 +71,7 @@ public final class KubernetesClientFactory {
             String program,
             Interceptor requests,
             @Nullable InProcessServer local) {
-        var config = configure(credentials);
+        var config = ClientConfigReader.read(credentials);
         config.setUserAgent(program + "/" + version());
         config.setOnlyHttpWatches(true);
         config.setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis());
@@ -178,68 +175,6 @@ public final class KubernetesClientFactory {
                         || config.getAuthProvider() != null;
         if (certificate && !token) {
             config.setOauthTokenProvider(() -> null);
-        }
-    }
-
-    /**
-     * Reads the credentials, for a client with settings of its own.
-     *
-     * @throws UnusableCredentialsException if a file is missing or cannot be parsed
-     */
-    public static Config configure(Credentials credentials) {
-        var config =
-                switch (credentials) {
-                    case Credentials.Kubeconfig given -> kubeconfig(given.file(), given.master());
-                    case Credentials.Explicit explicit -> explicit(explicit);
-                };
-        config.setClientKeyAlgo(keyAlgorithm(config));
-        return config;
-    }
-
-    private static Config kubeconfig(Path file, @Nullable String master) {
-        requireReadable("kubeconfig", file);
-        try {
-            var config = Config.fromKubeconfig(file.toFile());
-            if (master != null) {
-                config.setMasterUrl(master.replaceFirst("/?$", "/"));
-            }
-            return config;
-        } catch (RuntimeException malformed) {
-            throw new UnusableCredentialsException(
-                    "kubeconfig " + file + " does not parse: " + malformed.getMessage(), malformed);
-        }
-    }
-
-    private static Config explicit(Credentials.Explicit explicit) {
-        // Starts from an empty config, so that only the explicit credentials apply.
-        var builder = new ConfigBuilder(Config.empty()).withMasterUrl(explicit.master());
-        return builder.withCaCertFile(readable("CA", explicit.ca()))
-                .withClientCertFile(readable("client certificate", explicit.certificate()))
-                .withClientKeyFile(readable("client key", explicit.key()))
-                .withOauthToken(explicit.token())
-                .build();
-    }
-
-    private static @Nullable String keyAlgorithm(Config config) {
-        try {
-            return KeyAlgorithmDetector.of(config);
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new UnusableCredentialsException(
-                    "the client key cannot be read: " + unreadable.getMessage(), unreadable);
-        }
-    }
-
-    private static @Nullable String readable(String what, @Nullable Path file) {
-        if (file == null) {
-            return null;
-        }
-        requireReadable(what, file);
-        return file.toString();
-    }
-
-    private static void requireReadable(String what, Path file) {
-        if (!Files.isReadable(file)) {
-            throw new UnusableCredentialsException(what + " file " + file + " cannot be read");
         }
     }
 

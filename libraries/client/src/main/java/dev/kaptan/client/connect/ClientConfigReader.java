@@ -1,0 +1,78 @@
+package dev.kaptan.client.connect;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads credentials into the configuration of a fabric8 client. */
+public final class ClientConfigReader {
+
+    private ClientConfigReader() {}
+
+    /**
+     * Reads the files that the credentials name.
+     *
+     * @throws UnusableCredentialsException if a file is missing or cannot be parsed
+     */
+    public static Config read(Credentials credentials) {
+        var config =
+                switch (credentials) {
+                    case Credentials.Kubeconfig given -> kubeconfig(given.file(), given.master());
+                    case Credentials.Explicit explicit -> explicit(explicit);
+                };
+        config.setClientKeyAlgo(keyAlgorithm(config));
+        return config;
+    }
+
+    private static Config kubeconfig(Path file, @Nullable String master) {
+        requireReadable("kubeconfig", file);
+        try {
+            var config = Config.fromKubeconfig(file.toFile());
+            if (master != null) {
+                config.setMasterUrl(master.replaceFirst("/?$", "/"));
+            }
+            return config;
+        } catch (RuntimeException malformed) {
+            throw new UnusableCredentialsException(
+                    "kubeconfig " + file + " does not parse: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private static Config explicit(Credentials.Explicit explicit) {
+        // Starts from an empty config, so that only the explicit credentials apply.
+        var builder = new ConfigBuilder(Config.empty()).withMasterUrl(explicit.master());
+        return builder.withCaCertFile(readable("CA", explicit.ca()))
+                .withClientCertFile(readable("client certificate", explicit.certificate()))
+                .withClientKeyFile(readable("client key", explicit.key()))
+                .withOauthToken(explicit.token())
+                .build();
+    }
+
+    private static @Nullable String keyAlgorithm(Config config) {
+        try {
+            return KeyAlgorithmDetector.of(config);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new UnusableCredentialsException(
+                    "the client key cannot be read: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static @Nullable String readable(String what, @Nullable Path file) {
+        if (file == null) {
+            return null;
+        }
+        requireReadable(what, file);
+        return file.toString();
+    }
+
+    private static void requireReadable(String what, Path file) {
+        if (!Files.isReadable(file)) {
+            throw new UnusableCredentialsException(what + " file " + file + " cannot be read");
+        }
+    }
+}
