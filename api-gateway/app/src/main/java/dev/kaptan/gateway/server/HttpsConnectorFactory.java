@@ -76,6 +76,8 @@ final class HttpsConnectorFactory {
         http.setUriCompliance(UriCompliance.UNSAFE);
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(HEADER_BYTES);
+        // Looking a bearer token up in a connection's header cache takes longer than parsing it.
+        http.setHeaderCacheSize(0);
         // Disables the SNI host check, because clients of a load balancer use names that the
         // certificate does not list.
         http.addCustomizer(new SecureRequestCustomizer(false));

@@ -67,8 +67,14 @@ record RbacBinding(
                 namespace.isEmpty()
                         ? "ClusterRoleBinding \"" + name + "\""
                         : "RoleBinding \"" + name + "/" + namespace + "\"";
-        return "RBAC: allowed by %s of %s \"%s\" to %s"
-                .formatted(own, roleKind, roleName, subject.text());
+        return "RBAC: allowed by "
+                + own
+                + " of "
+                + roleKind
+                + " \""
+                + roleName
+                + "\" to "
+                + subject.text();
     }
 
     /** Returns the error message for a binding whose role does not exist. */
