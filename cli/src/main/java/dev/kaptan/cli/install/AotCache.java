@@ -45,6 +45,8 @@ public record AotCache(Installation installation) {
                         // Relocation would copy a third of the cache into private memory (ADR 70).
                         "-XX:+UnlockDiagnosticVMOptions",
                         "-XX:ArchiveRelocationMode=0",
+                        // An image or a home directory moves between hosts; machine code cannot.
+                        "-XX:-AOTAdapterCaching",
                         "-Xlog:aot=off",
                         "-Xlog:cds=off")
                 : List.of();
@@ -133,11 +135,13 @@ public record AotCache(Installation installation) {
     /**
      * Returns the JVM options for the training run. Stopping at tier 2 halves the compilation work
      * at startup, and hot code still reaches C2 later. AES-GCM is excluded because it is too slow
-     * without C2.
+     * without C2. Every start compiles all methods that the training compiled, so higher thresholds
+     * leave out those that run only a few hundred times.
      */
     private static List<String> trainingOptions(Path output) {
         return List.of(
                 "-XX:TieredStopAtLevel=2",
+                "-XX:CompileThresholdScaling=5",
                 "-XX:CompileCommand=quiet",
                 "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*",
                 "-XX:AOTCacheOutput=" + output,

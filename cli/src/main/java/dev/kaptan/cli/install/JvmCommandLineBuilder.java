@@ -40,6 +40,8 @@ public record JvmCommandLineBuilder(Installation installation) {
                     // in-memory key stores.
                     "-Dkeystore.pkcs12.keyPbeIterationCount=1",
                     "-Dfile.encoding=UTF-8",
+                    // Jetty enumerates all locales when it starts. Without CLDR's there are few.
+                    "-Djava.locale.providers=SPI",
                     "-Djava.awt.headless=true",
                     // Allows Basic authentication at an HTTP proxy.
                     "-Djdk.http.auth.tunneling.disabledSchemes=",
