@@ -158,9 +158,11 @@ public abstract class IsolationContract {
     }
 
     @Test
-    void continuesIfNegativeOomScoresAreNotAllowed() {
+    void setsANegativeOomScoreUnlessTheHostForbidsIt() {
+        var trial = ProcessResult.of("sh", "-c", "echo -997 >/proc/self/oom_score_adj");
         String id = running(TestSpecs.with(forever(), new ContainerResources(100, 0, 0, 0, -997)));
-        assertThat(sh(id, "cat /proc/1/oom_score_adj")).isIn("-997\n", "0\n");
+        assertThat(sh(id, "cat /proc/1/oom_score_adj").strip())
+                .isIn(trial.exitCode() == 0 ? List.of("-997") : List.of("-997", "0"));
     }
 
     @Test

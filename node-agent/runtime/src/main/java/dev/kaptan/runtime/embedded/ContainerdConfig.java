@@ -11,12 +11,15 @@ import java.util.stream.Collectors;
  * side effects.
  *
  * @param snapshotter stores the layers of images and containers
+ * @param restrictOomScores whether to raise negative OOM scores to containerd's own, because a
+ *     sandbox does not start if the host rejects its score
  */
 record ContainerdConfig(
         EngineDirectoryLayout files,
         EngineBinaries engineBinaries,
         List<String> nodes,
         Snapshotter snapshotter,
+        boolean restrictOomScores,
         RegistrySettings registries) {
 
     /**
@@ -53,7 +56,7 @@ record ContainerdConfig(
 
         [plugins."io.containerd.grpc.v1.cri"]
         sandbox_image = "%s"
-        restrict_oom_score_adj = true
+        restrict_oom_score_adj = %s
         disable_hugetlb_controller = false
         netns_mounts_under_state_dir = true
         stream_server_address = "127.0.0.1"
@@ -75,6 +78,7 @@ record ContainerdConfig(
                         quoted(files.socket()),
                         quoted(files.directory().resolve("opt")),
                         BuiltInImage.PAUSE.reference(),
+                        restrictOomScores,
                         quoted(engineBinaries.plugins()),
                         quoted(files.network(nodes.getFirst())),
                         snapshotter.plugin,

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
@@ -133,6 +134,7 @@ public final class EmbeddedEngine {
                                             engineBinaries,
                                             settings.nodes(),
                                             snapshotter,
+                                            !allowsNegativeOomScores(),
                                             settings.registries())
                                     .text();
             if (snapshotter == Snapshotter.NATIVE && !config.equals(writtenConfig())) {
@@ -150,6 +152,11 @@ public final class EmbeddedEngine {
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.directory());
         }
+    }
+
+    /** Tries it, because CAP_SYS_RESOURCE does not suffice in a user namespace. */
+    private static boolean allowsNegativeOomScores() {
+        return ProcessResult.of("sh", "-c", "echo -998 >/proc/self/oom_score_adj").exitCode() == 0;
     }
 
     private void prepare(EngineBinaries engineBinaries) throws IOException {

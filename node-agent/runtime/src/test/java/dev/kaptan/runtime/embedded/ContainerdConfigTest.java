@@ -33,6 +33,7 @@ class ContainerdConfigTest {
                         PROGRAMS,
                         List.of(nodes),
                         Snapshotter.OVERLAYFS,
+                        /* restrictOomScores= */ false,
                         RegistrySettings.NONE)
                 .text();
     }
@@ -73,6 +74,7 @@ class ContainerdConfigTest {
                                         PROGRAMS,
                                         List.of("n"),
                                         Snapshotter.OVERLAYFS,
+                                        /* restrictOomScores= */ false,
                                         registries)
                                 .text())
                 .contains(
