@@ -75,7 +75,8 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
     }
 
     private static boolean mountTmpfs(VolumeSetupContext setup, Path path) throws IOException {
-        var failure = TmpfsMounter.mount(path, limit(setup.volume()));
+        var size = MemoryVolumeSize.of(setup.pod(), setup.volume().getEmptyDir().getSizeLimit());
+        var failure = TmpfsMounter.mount(path, size);
         if (failure != null) {
             setup.warnings()
                     .add(

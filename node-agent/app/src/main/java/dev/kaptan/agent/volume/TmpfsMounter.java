@@ -16,14 +16,14 @@ final class TmpfsMounter {
     /**
      * Mounts a tmpfs unless it is already mounted. Returns the error, or null on success.
      *
-     * @param sizeBytes null for the kernel's default, half of the memory
+     * @param sizeBytes null for all of the host's memory
      */
     static @Nullable String mount(Path directory, @Nullable Long sizeBytes) throws IOException {
         Files.createDirectories(directory);
         if (HostMounts.isMountPoint(directory)) {
             return null;
         }
-        var options = sizeBytes == null ? "rw" : "size=" + sizeBytes;
+        var options = "size=" + (sizeBytes == null ? "100%" : sizeBytes);
         return HostMounts.mount("-t", "tmpfs", "-o", options, "tmpfs", directory.toString());
     }
 }

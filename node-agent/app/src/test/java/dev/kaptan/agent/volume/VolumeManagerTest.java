@@ -13,6 +13,7 @@ import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.LocalImageSource;
 import dev.kaptan.agent.image.PulledImageTracker;
+import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.reference.PodConfigException;
@@ -268,6 +269,14 @@ class VolumeManagerTest {
         var pod = with(volume().withNewEmptyDir().withMedium("Memory").endEmptyDir().build());
         volumes.prepare(pod, ADDRESSES);
         assertThat(permissions(dir(pod))).isEqualTo("0:0 1777");
+    }
+
+    @Test
+    void anEmptyDirInMemoryWithoutLimitsCanHoldTheHostsMemory() throws Exception {
+        assumeRoot();
+        var pod = with(volume().withNewEmptyDir().withMedium("Memory").endEmptyDir().build());
+        volumes.prepare(pod, ADDRESSES);
+        assertThat(Files.getFileStore(dir(pod)).getTotalSpace()).isEqualTo(HostMemory.bytes());
     }
 
     @Test
