@@ -7,6 +7,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,6 +18,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +55,22 @@ record TrainingWorkload(KubernetesClient client) {
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"a":"b"}}
             """;
 
+    /**
+     * A timeout is no failure, because a cache of a partial run is still useful. Requests time out
+     * where an image is built for an emulated architecture.
+     */
     void run() throws InterruptedException {
+        try {
+            sendRequests();
+        } catch (KubernetesClientException e) {
+            if (e.getStatus() != null && e.getCode() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+                throw e;
+            }
+            LOG.warn("Training ends early: {}", RootCause.message(e));
+        }
+    }
+
+    private void sendRequests() throws InterruptedException {
         client.raw("/openapi/v2");
         client.raw("/apis");
         client.raw("/api/v1/namespaces", "POST", "{\"metadata\":{\"name\":\"" + NAMESPACE + "\"}}");
@@ -136,7 +153,6 @@ record TrainingWorkload(KubernetesClient client) {
         await("their deletion", () -> pods.list().getItems().isEmpty());
     }
 
-    /** A timeout is no failure, because a cache of a partial run is still useful. */
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
         for (int i = 0; i < MAX_POLLS; i++) {
             if (condition.getAsBoolean()) {
