@@ -14,7 +14,6 @@ import dev.kaptan.cli.supervisor.SupervisorHeartbeatSender;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
-import dev.kaptan.state.client.StoreStatusReport;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -219,7 +218,7 @@ public final class ClusterProcess {
                 continue;
             }
             try {
-                var restartReason = handle(request, pki);
+                var restartReason = handle(request, pki, cluster);
                 if (restartReason != null) {
                     return restartReason;
                 }
@@ -230,7 +229,8 @@ public final class ClusterProcess {
         return new RestartReason.CertificatesRenewed();
     }
 
-    private @Nullable RestartReason handle(ControlRequestQueue.Request request, ClusterPki pki)
+    private @Nullable RestartReason handle(
+            ControlRequestQueue.Request request, ClusterPki pki, StandaloneCluster cluster)
             throws IOException {
         if (request.action().equals("open")) {
             if (options.controlPlane() == null) {
@@ -244,13 +244,12 @@ public final class ClusterProcess {
             throw new IllegalArgumentException(
                     "this cluster uses an external etcd: save it with etcdctl snapshot");
         }
+        if (request.action().equals("load")) {
+            ControlPlaneConfig.requireSingleNode(options.dataDirectory(), "cannot load a snapshot");
+            snapshots().verify(request.name());
+            return new RestartReason.LoadSnapshot(request, cluster.revision());
+        }
         try (var store = StoreClient.of(options.store(pki))) {
-            if (request.action().equals("load")) {
-                ControlPlaneConfig.requireSingleNode(
-                        options.dataDirectory(), "cannot load a snapshot");
-                snapshots().verify(request.name());
-                return new RestartReason.LoadSnapshot(request, revision(store));
-            }
             request.succeed(snapshots().save(request.name(), store));
             return null;
         }
@@ -270,13 +269,6 @@ public final class ClusterProcess {
             cluster.recordRenewalFailure();
             return false;
         }
-    }
-
-    private static long revision(StoreClient store) {
-        return StoreStatusReport.of(store).members().stream()
-                .mapToLong(StoreStatusReport.MemberReport::revision)
-                .max()
-                .orElse(0);
     }
 
     /** Called once the store is serving. */

@@ -202,6 +202,14 @@ final class StandaloneCluster implements AutoCloseable {
         }
     }
 
+    /** Returns the highest revision that a store member of this process has applied. */
+    long revision() {
+        return members.stream()
+                .mapToLong(node -> node.store().readLocally().revision())
+                .max()
+                .orElse(0);
+    }
+
     /** Returns the client URLs of the store members on other hosts. */
     List<URI> otherMembers() {
         return members.stream()
