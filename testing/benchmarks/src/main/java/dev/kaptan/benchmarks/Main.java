@@ -22,6 +22,7 @@ import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
 import dev.kaptan.benchmarks.process.StartupBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
@@ -47,6 +48,7 @@ import picocli.CommandLine.ScopeType;
             LifecycleBenchmark.class,
             ScaleBenchmark.class,
             NodeContainerBenchmark.class,
+            ComposeMemoryBenchmark.class,
             DeploymentSchedulingBenchmark.class,
             NamespaceListBenchmark.class,
             ApiThroughputBenchmark.class,

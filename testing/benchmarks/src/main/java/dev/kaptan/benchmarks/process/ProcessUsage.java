@@ -36,12 +36,17 @@ public record ProcessUsage(long pid) {
 
     /** Returns the current resident set size in megabytes (10^6 bytes). */
     public long residentMegabytes() {
-        return megabytes("VmRSS");
+        return megabytes("status", "VmRSS");
+    }
+
+    /** Returns the proportional set size, which divides shared pages among their processes. */
+    public long proportionalMegabytes() {
+        return megabytes("smaps_rollup", "Pss");
     }
 
     /** Returns the peak resident set size. */
     public long peakResidentMegabytes() {
-        return megabytes("VmHWM");
+        return megabytes("status", "VmHWM");
     }
 
     /** Returns a JVM's live heap size, using a class histogram, which triggers a full GC. */
@@ -51,8 +56,8 @@ public record ProcessUsage(long pid) {
         return Long.parseLong(total.split("\\s+")[2]);
     }
 
-    private long megabytes(String field) {
-        return read("status")
+    private long megabytes(String file, String field) {
+        return read(file)
                 .lines()
                 .filter(line -> line.startsWith(field + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000)

@@ -1,0 +1,85 @@
+package dev.kaptan.benchmarks.servers;
+
+import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
+
+import dev.kaptan.benchmarks.Benchmark;
+import dev.kaptan.benchmarks.BenchmarkReport;
+import dev.kaptan.benchmarks.process.LocalCommandRunner;
+import dev.kaptan.benchmarks.process.ProcessUsage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Compares the idle memory of two checkouts' Compose clusters. It needs root and a Docker engine on
+ * this kernel, and replaces the images that the Compose files name.
+ */
+@Command(name = "compose", description = "The idle memory of two checkouts' Compose clusters")
+public final class ComposeMemoryBenchmark implements Benchmark {
+
+    @Option(names = "--baseline", required = true, description = "The other checkout")
+    private Path baseline = Path.of("");
+
+    @Option(names = "--rounds")
+    private int rounds = 1;
+
+    @Option(names = "--idle-seconds", description = "The wait before the memory is read")
+    private int idleSeconds = 120;
+
+    @Override
+    public BenchmarkReport run() throws IOException, InterruptedException {
+        var checkouts = List.of(Path.of(""), baseline);
+        var results =
+                AlternatingRounds.of(
+                        "compose", 0, rounds, (server, _) -> measure(checkouts.get(server)));
+        var table = new TargetTable("Baseline");
+        table.add("Idle memory (PSS), MB", results, ComposeMemoryBenchmark::sum, 0, atMost(0.6));
+        return table.report();
+    }
+
+    private static double sum(Map<String, Long> megabytes) {
+        return megabytes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns the megabytes of each service. */
+    private Map<String, Long> measure(Path checkout) throws IOException, InterruptedException {
+        try {
+            compose(checkout, "up", "--build", "--detach", "--wait");
+            Thread.sleep(Duration.ofSeconds(idleSeconds));
+            var megabytes = new TreeMap<String, Long>();
+            for (var line : compose(checkout, "ps", "--format={{.Service}} {{.ID}}")) {
+                var fields = line.split(" ", 2);
+                megabytes.put(fields[0], megabytesOf(fields[1]));
+            }
+            return megabytes;
+        } finally {
+            compose(checkout, "down", "--volumes");
+        }
+    }
+
+    private static long megabytesOf(String container) throws IOException, InterruptedException {
+        return LocalCommandRunner.run("docker", "top", container, "-o", "pid")
+                .lines()
+                .skip(1)
+                .map(pid -> new ProcessUsage(Long.parseLong(pid.strip())))
+                .mapToLong(ProcessUsage::proportionalMegabytes)
+                .sum();
+    }
+
+    private static List<String> compose(Path checkout, String... arguments)
+            throws IOException, InterruptedException {
+        var file = checkout.resolve("docker-compose.yml").toString();
+        var command =
+                new ArrayList<>(List.of("docker", "compose", "-p", "kaptan-benchmark", "-f", file));
+        command.addAll(List.of(arguments));
+        return LocalCommandRunner.run(command).lines().toList();
+    }
+}
