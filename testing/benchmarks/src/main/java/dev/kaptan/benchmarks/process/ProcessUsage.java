@@ -36,17 +36,12 @@ public record ProcessUsage(long pid) {
 
     /** Returns the current resident set size in megabytes (10^6 bytes). */
     public long residentMegabytes() {
-        return megabytes("status", "VmRSS");
-    }
-
-    /** Returns the proportional set size, which divides shared pages among their processes. */
-    public long proportionalMegabytes() {
-        return megabytes("smaps_rollup", "Pss");
+        return megabytes("VmRSS");
     }
 
     /** Returns the peak resident set size. */
     public long peakResidentMegabytes() {
-        return megabytes("status", "VmHWM");
+        return megabytes("VmHWM");
     }
 
     /** Returns a JVM's live heap size, using a class histogram, which triggers a full GC. */
@@ -56,8 +51,8 @@ public record ProcessUsage(long pid) {
         return Long.parseLong(total.split("\\s+")[2]);
     }
 
-    private long megabytes(String file, String field) {
-        return read(file)
+    private long megabytes(String field) {
+        return read("status")
                 .lines()
                 .filter(line -> line.startsWith(field + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1_000_000)

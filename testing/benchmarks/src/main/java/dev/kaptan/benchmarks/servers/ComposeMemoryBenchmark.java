@@ -5,7 +5,6 @@ import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
-import dev.kaptan.benchmarks.process.ProcessUsage;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,11 +18,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Compares the idle memory of two checkouts' Compose clusters. It needs root and a Docker engine on
- * this kernel, and replaces the images that the Compose files name.
+ * Compares the idle memory of two checkouts' Compose clusters. It replaces the images that the
+ * Compose files name.
  */
 @Command(name = "compose", description = "The idle memory of two checkouts' Compose clusters")
 public final class ComposeMemoryBenchmark implements Benchmark {
+
+    /** The proportional set size divides shared pages among their processes. */
+    private static final String PSS = "grep -hs ^Pss: /proc/[0-9]*/smaps_rollup || true";
+
+    @Option(names = "--no-build", description = "Use existing images, which need different names")
+    private boolean prebuilt;
 
     @Option(names = "--baseline", required = true, description = "The other checkout")
     private Path baseline = Path.of("");
@@ -52,7 +57,7 @@ public final class ComposeMemoryBenchmark implements Benchmark {
     /** Returns the megabytes of each service. */
     private Map<String, Long> measure(Path checkout) throws IOException, InterruptedException {
         try {
-            compose(checkout, "up", "--build", "--detach", "--wait");
+            compose(checkout, "up", prebuilt ? "--no-build" : "--build", "--detach", "--wait");
             Thread.sleep(Duration.ofSeconds(idleSeconds));
             var megabytes = new TreeMap<String, Long>();
             for (var line : compose(checkout, "ps", "--format={{.Service}} {{.ID}}")) {
@@ -66,12 +71,12 @@ public final class ComposeMemoryBenchmark implements Benchmark {
     }
 
     private static long megabytesOf(String container) throws IOException, InterruptedException {
-        return LocalCommandRunner.run("docker", "top", container, "-o", "pid")
-                .lines()
-                .skip(1)
-                .map(pid -> new ProcessUsage(Long.parseLong(pid.strip())))
-                .mapToLong(ProcessUsage::proportionalMegabytes)
-                .sum();
+        var kibibytes =
+                LocalCommandRunner.run("docker", "exec", container, "sh", "-c", PSS)
+                        .lines()
+                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .sum();
+        return kibibytes * 1024 / 1_000_000;
     }
 
     private static List<String> compose(Path checkout, String... arguments)
