@@ -20,7 +20,7 @@ RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends \
         ca-certificates containerd containernetworking-plugins iproute2 iptables nftables runc socat tini \
     && find /usr/lib/cni -type f ! -name bridge ! -name host-local ! -name loopback ! -name portmap -delete \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /etc/containerd /etc/cni \
-        /usr/bin/containerd-stress /usr/sbin/fs-idmap /usr/sbin/memfd-bind /usr/sbin/pidfd-kill /usr/sbin/recvtty /usr/sbin/remap-rootfs \
+        /usr/bin/containerd-stress /usr/lib/containerd /usr/sbin/fs-idmap /usr/sbin/memfd-bind /usr/sbin/pidfd-kill /usr/sbin/recvtty /usr/sbin/remap-rootfs \
         /usr/sbin/sd-helper /usr/sbin/seccompagent
 COPY --from=java /runtime /opt/kaptan/runtime
 
