@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Processes one object at a time: reads its state, plans, executes the plan. */
@@ -24,13 +25,19 @@ final class GarbageCollector {
     private final GarbageCollectorClient client;
     private final EventRecorder events;
     private final Supplier<WorkQueue<String>> queue;
+    private final BooleanSupplier graphSynced;
 
+    /**
+     * @param graphSynced whether the graph has the dependents of all resources
+     */
     GarbageCollector(
             OwnerGraph graph,
+            BooleanSupplier graphSynced,
             GarbageCollectorClient client,
             Supplier<WorkQueue<String>> queue,
             EventRecorder events) {
         this.graph = graph;
+        this.graphSynced = graphSynced;
         this.client = client;
         this.queue = queue;
         this.events = events;
@@ -42,8 +49,7 @@ final class GarbageCollector {
             return ReconcileResult.done();
         }
         try {
-            process(id);
-            return ReconcileResult.done();
+            return process(id);
         } catch (GarbageCollectorClient.UnknownKindException unknown) {
             return ReconcileResult.retry();
         } catch (KubernetesClientException rejected) {
@@ -55,16 +61,24 @@ final class GarbageCollector {
         }
     }
 
-    private void process(ObjectIdentity id) throws InterruptedException {
+    private ReconcileResult process(ObjectIdentity id) throws InterruptedException {
         var graphNode = cachedOrLive(id);
         if (graphNode == null) {
             graph.removeVirtual(id.uid()).forEach(queue.get()::add);
-            return;
+            return ReconcileResult.done();
+        }
+        // Removing the finalizer too early would delete dependents that were to be orphaned.
+        if ((graphNode.isOrphaningDependents() || graphNode.isDeletingDependents())
+                && !graphSynced.getAsBoolean()) {
+            return ReconcileResult.retry();
         }
         var dependents = graph.dependents(id.uid());
         execute(
                 graphNode,
                 GarbageCollectionPlanner.plan(graphNode, dependents, ownersOf(graphNode)));
+        // An owner that is deleted before its informer lists it causes no event
+        // (kubernetes/kubernetes#56121).
+        return graph.find(id.uid()) == null ? ReconcileResult.retry() : ReconcileResult.done();
     }
 
     /**
@@ -149,6 +163,10 @@ final class GarbageCollector {
         var metadata = client.get(owner);
         if (metadata == null) {
             return OwnerState.ABSENT;
+        }
+        // Another dependent's wrong reference may have removed the virtual owner.
+        if (graph.addVirtual(owner)) {
+            queue.get().add(owner.uid());
         }
         return OwnerGraphNode.of(owner, metadata).isDeletingDependents()
                 ? OwnerState.WAITING

@@ -31,14 +31,21 @@ public final class GarbageCollectorController implements ControlLoop {
         var dynamic = new DynamicClient(context.client());
         var graph = new OwnerGraph();
         var resources = new OwnerKindMapper();
+        graphBuilder =
+                new OwnerGraphBuilder(
+                        context.informers(),
+                        graph,
+                        resources,
+                        this::queue,
+                        context.controllers().monotonicClock());
         var collector =
                 new GarbageCollector(
                         graph,
+                        graphBuilder::isSynced,
                         new GarbageCollectorClient(dynamic, resources),
                         this::queue,
                         context.events());
         discovery = new DiscoveryClient(dynamic);
-        graphBuilder = new OwnerGraphBuilder(context.informers(), graph, resources, this::queue);
         objects =
                 context.controllers()
                         .controller(

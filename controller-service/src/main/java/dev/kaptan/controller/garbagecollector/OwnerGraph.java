@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * requeue.
  *
  * <p>An owner that is referenced but not in the informer caches is <em>virtual</em>: only the API
- * server knows whether it exists.
+ * server knows whether it exists. No event reports its deletion, so it must be polled.
  */
 final class OwnerGraph {
     private final ReentrantLock lock = new ReentrantLock();
@@ -73,10 +73,22 @@ final class OwnerGraph {
             dependents
                     .computeIfAbsent(owner.getUid(), uid -> new LinkedHashSet<>())
                     .add(now.id().uid());
-            if (!items.containsKey(owner.getUid()) && !virtual.containsKey(owner.getUid())) {
-                virtual.put(owner.getUid(), idOf(owner, now.id().namespace()));
+            if (addVirtual(idOf(owner, now.id().namespace()))) {
                 work.add(owner.getUid());
             }
+        }
+    }
+
+    /** Adds a referenced owner unless the graph has its UID, and returns whether it was added. */
+    boolean addVirtual(ObjectIdentity owner) {
+        lock.lock();
+        try {
+            var uid = owner.uid();
+            return dependents.containsKey(uid)
+                    && !items.containsKey(uid)
+                    && virtual.putIfAbsent(uid, owner) == null;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -95,6 +107,7 @@ final class OwnerGraph {
                 var members = dependents.get(uid);
                 if (members != null && members.remove(before.id().uid()) && members.isEmpty()) {
                     dependents.remove(uid);
+                    virtual.remove(uid);
                 }
             }
             var graphNode = items.get(uid);

@@ -1,5 +1,6 @@
 package dev.kaptan.controller.garbagecollector;
 
+import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
@@ -19,8 +20,10 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +36,9 @@ import java.util.function.Supplier;
 final class OwnerGraphBuilder {
     /** The resources that are not watched: Events are frequent and never own objects. */
     private static final Set<String> IGNORED = Set.of("events");
+
+    /** As upstream. A resource that cannot be listed must not block deletions forever. */
+    static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
     /** Types that other controllers already cache in full; their informers are reused. */
     private static final List<Class<? extends HasMetadata>> SHARED_INFORMER_TYPES =
@@ -53,17 +59,27 @@ final class OwnerGraphBuilder {
     private final OwnerKindMapper resources;
     private final Supplier<WorkQueue<String>> queue;
     private final Map<String, Class<? extends HasMetadata>> sharedTypes = new HashMap<>();
-    private final Map<ApiResource, WatchedResource<?>> watched = new HashMap<>();
+    private final InstantSource clock;
 
+    /** By collection path. */
+    private final Map<String, Monitor> monitors = new HashMap<>();
+
+    private record Monitor(ApiResource resource, Informer<?> informer, Instant syncDeadline) {}
+
+    /**
+     * @param clock a monotonic clock
+     */
     OwnerGraphBuilder(
             SharedInformers informers,
             OwnerGraph graph,
             OwnerKindMapper resources,
-            Supplier<WorkQueue<String>> queue) {
+            Supplier<WorkQueue<String>> queue,
+            InstantSource clock) {
         this.informers = informers;
         this.graph = graph;
         this.resources = resources;
         this.queue = queue;
+        this.clock = clock;
         SHARED_INFORMER_TYPES.forEach(
                 type -> sharedTypes.put(WatchedResource.of(type).path(), type));
     }
@@ -72,45 +88,51 @@ final class OwnerGraphBuilder {
      * Starts watching new resources and stops watching removed ones. Keeps watching resources whose
      * discovery failed.
      */
-    void syncMonitors(DiscoveryClient.DiscoveredResources found) {
-        var gone = new HashSet<>(watched.keySet());
-        gone.removeIf(resource -> found.failed().contains(resource.apiVersion()));
+    synchronized void syncMonitors(DiscoveryClient.DiscoveredResources found) {
+        var gone = new HashMap<>(monitors);
+        gone.values().removeIf(each -> found.failed().contains(each.resource().apiVersion()));
+        found.resources().forEach(resources::put);
         for (var resource : found.resources()) {
-            resources.put(resource);
-            gone.remove(resource);
-            if (resource.isCollectable()
-                    && !IGNORED.contains(resource.plural())
-                    && !watched.containsKey(resource)) {
-                watched.put(resource, watch(resource));
+            gone.remove(resource.path(null));
+            if (resource.isCollectable() && !IGNORED.contains(resource.plural())) {
+                monitor(resource);
             }
         }
-        gone.forEach(this::stopWatching);
+        gone.keySet().forEach(this::stopMonitor);
     }
 
-    private void stopWatching(ApiResource resource) {
-        var informer = watched.remove(resource);
-        if (informer != null && informer.metadataOnly()) {
-            informers.stop(informer);
+    /** Returns whether every resource has been listed, or has failed to for too long. */
+    synchronized boolean isSynced() {
+        var now = clock.instant();
+        return monitors.values().stream()
+                .allMatch(each -> each.informer().synced() || now.isAfter(each.syncDeadline()));
+    }
+
+    private void monitor(ApiResource resource) {
+        var path = resource.path(null);
+        var current = monitors.get(path);
+        if (current != null && current.resource().kind().equals(resource.kind())) {
+            return;
+        }
+        stopMonitor(path); // a CRD was recreated with another kind
+        var type = sharedTypes.get(path);
+        Informer<?> informer =
+                type == null
+                        ? informers.of(
+                                WatchedResource.metadata(resource.apiVersion(), resource.plural()))
+                        : informers.of(type);
+        informer.handle(new GraphEventHandler(resource));
+        monitors.put(path, new Monitor(resource, informer, clock.instant().plus(SYNC_TIMEOUT)));
+    }
+
+    private void stopMonitor(String path) {
+        var monitor = monitors.remove(path);
+        if (monitor != null && monitor.informer().resource().metadataOnly()) {
+            informers.stop(monitor.informer().resource());
         }
     }
 
-    private WatchedResource<?> watch(ApiResource resource) {
-        var type = sharedTypes.get(resource.path(null));
-        return type == null
-                ? watch(
-                        WatchedResource.metadata(resource.apiVersion(), resource.plural()),
-                        resource)
-                : watch(WatchedResource.of(type), resource);
-    }
-
-    private <T extends HasMetadata> WatchedResource<T> watch(
-            WatchedResource<T> cache, ApiResource resource) {
-        informers.of(cache).handle(new GraphEventHandler<>(resource));
-        return cache;
-    }
-
-    private final class GraphEventHandler<T extends HasMetadata>
-            implements InformerEventHandler<T> {
+    private final class GraphEventHandler implements InformerEventHandler<HasMetadata> {
         private final ApiResource resource;
 
         GraphEventHandler(ApiResource resource) {
@@ -118,12 +140,12 @@ final class OwnerGraphBuilder {
         }
 
         @Override
-        public void added(T object) {
+        public void added(HasMetadata object) {
             graph.observe(item(object)).forEach(queue.get()::add);
         }
 
         @Override
-        public void updated(T before, T after) {
+        public void updated(HasMetadata before, HasMetadata after) {
             if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
                 deleted(before);
             }
@@ -131,11 +153,11 @@ final class OwnerGraphBuilder {
         }
 
         @Override
-        public void deleted(T last) {
+        public void deleted(HasMetadata last) {
             graph.remove(last.getMetadata().getUid()).forEach(queue.get()::add);
         }
 
-        private OwnerGraphNode item(T object) {
+        private OwnerGraphNode item(HasMetadata object) {
             var metadata = object.getMetadata();
             return OwnerGraphNode.of(
                     new ObjectIdentity(

@@ -52,6 +52,7 @@ public final class SimulatedCluster implements AutoCloseable {
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
     private final EventRecorder events;
+    private final ControllerContext context;
     private final ParallelWriteExecutor writes = new ParallelWriteExecutor(16);
     private final List<ControlLoop> loops = new ArrayList<>();
     private volatile Duration ahead = Duration.ZERO;
@@ -70,7 +71,7 @@ public final class SimulatedCluster implements AutoCloseable {
         informers = new SharedInformers(own, SkippedObjectListener.toLog());
         events = new EventRecorder(EventSink.over(own), "simulation", "", clock, meters);
         accounts = ServiceAccountClients.withTokens(own, "kube-system", clock);
-        var context =
+        context =
                 new ControllerContext(
                         own,
                         informers,
@@ -88,6 +89,13 @@ public final class SimulatedCluster implements AutoCloseable {
         }
         loops.forEach(ControlLoop::start);
         clock.advanceOnlyWhen(() -> areIdle(meters));
+    }
+
+    /** Starts another controller, without waiting for its informers. */
+    public void start(Function<ControllerContext, ControlLoop> factory) {
+        var loop = factory.apply(context);
+        loops.add(loop);
+        loop.start();
     }
 
     /** Returns whether the controllers have processed every enqueued key. */
@@ -119,6 +127,11 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Returns the number of requests that the server has received from all clients. */
     public long requests() {
         return server.requests();
+    }
+
+    /** Returns the API paths of the resources that the controllers have not listed yet. */
+    public List<String> unsynced() {
+        return informers.unsynced();
     }
 
     /** Makes the server reject the next matching request. */
