@@ -55,8 +55,7 @@ class LauncherIT {
                 Files.createDirectory(dist.resolve("bin")).resolve("kaptan"));
         for (var jar : DataDirectoryLayout.children(build.resolve("lib"))) {
             if (!jar.startsWith("spring-") && !jar.startsWith("kubernetes-")) {
-                Files.createSymbolicLink(
-                        dist.resolve("lib").resolve(jar), build.resolve("lib").resolve(jar));
+                Files.copy(build.resolve("lib").resolve(jar), dist.resolve("lib").resolve(jar));
             }
         }
         return dist;

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 
-/** Tests how {@code tools/none-skipped} interprets Surefire reports. */
-class SkippedTestsTest {
+/** Tests how {@code tools/none-skipped} and {@code tools/failed-tests} read Surefire reports. */
+class TestReportToolsTest {
 
     private @TempDir Path tree;
 
@@ -61,25 +61,51 @@ class SkippedTestsTest {
         assertThat(skipped()).contains("TEST-ATest.xml: none of its tests was begun");
     }
 
-    private void report(String tests) throws IOException {
-        var reports = Files.createDirectories(tree.resolve("module/target/surefire-reports"));
-        var report = "<testsuite name=\"ATest\">\n" + tests + "</testsuite>\n";
-        Files.writeString(reports.resolve("TEST-ATest.xml"), report);
+    @Test
+    void printsAFailedTestWithItsMessageAndKaptansFrames() throws Exception {
+        write("BTest.txt", "Test set: BTest\nTests run: 1, Failures: 0 -- in BTest\n");
+        write(
+                "ATest.txt",
+                """
+                Test set: ATest
+                Tests run: 2, Failures: 1, Errors: 0, Time elapsed: 1 s <<< FAILURE! -- in ATest
+                ATest.a -- Time elapsed: 1 s <<< FAILURE!
+                java.lang.AssertionError: expected 1
+
+                \tat org.assertj.core.api.Assertions.fail(Assertions.java:1)
+                \tat dev.kaptan.ATest.a(ATest.java:2)
+                """);
+        assertThat(start("failed-tests").inputReader().lines())
+                .containsExactly(
+                        "ATest.a -- Time elapsed: 1 s <<< FAILURE!",
+                        "java.lang.AssertionError: expected 1",
+                        "\tat dev.kaptan.ATest.a(ATest.java:2)");
     }
 
-    /** Runs the script and returns its output. The script fails if it prints anything. */
+    private void report(String tests) throws IOException {
+        write("TEST-ATest.xml", "<testsuite name=\"ATest\">\n" + tests + "</testsuite>\n");
+    }
+
+    private void write(String name, String text) throws IOException {
+        var reports = Files.createDirectories(tree.resolve("module/target/surefire-reports"));
+        Files.writeString(reports.resolve(name), text);
+    }
+
+    /** Returns the output of {@code none-skipped}, which fails if it prints anything. */
     private String skipped() throws IOException, InterruptedException {
-        var tools = Files.createDirectories(tree.resolve("tools"));
-        var script = tools.resolve("none-skipped");
-        Files.copy(SourceTree.ROOT.resolve("tools/none-skipped"), script);
-        var since = Files.createFile(tree.resolve("since"));
-        Files.setLastModifiedTime(since, FileTime.from(Instant.EPOCH));
-        var process =
-                new ProcessBuilder("bash", script.toString(), since.toString())
-                        .redirectErrorStream(true)
-                        .start();
+        var process = start("none-skipped");
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(output.isEmpty() ? 0 : 1);
         return output;
+    }
+
+    private Process start(String tool) throws IOException {
+        var script = Files.createDirectories(tree.resolve("tools")).resolve(tool);
+        Files.copy(SourceTree.ROOT.resolve("tools").resolve(tool), script);
+        var since = Files.createFile(tree.resolve("since"));
+        Files.setLastModifiedTime(since, FileTime.from(Instant.EPOCH));
+        return new ProcessBuilder("bash", script.toString(), since.toString())
+                .redirectErrorStream(true)
+                .start();
     }
 }
