@@ -56,8 +56,8 @@ record TrainingWorkload(KubernetesClient client) {
             """;
 
     /**
-     * A timeout is no failure, because a cache of a partial run is still useful. Requests time out
-     * where an image is built for an emulated architecture.
+     * A request without a response only ends the run, because a partial cache is still useful.
+     * Requests time out where an image is built for an emulated architecture.
      */
     void run() throws InterruptedException {
         try {

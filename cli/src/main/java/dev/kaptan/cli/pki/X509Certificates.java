@@ -33,8 +33,8 @@ import java.util.Date;
 import java.util.List;
 
 /**
- * Builds and signs certificates. It is separate from the CA, so that a restart does not load Bouncy
- * Castle, whose signed jars cannot be in the AOT cache.
+ * Builds and signs certificates. It is separate from the CA, so that a restart loads little of
+ * Bouncy Castle, whose signed jars cannot be in the AOT cache.
  */
 final class X509Certificates {
 

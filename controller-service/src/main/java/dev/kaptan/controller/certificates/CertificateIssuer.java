@@ -23,8 +23,8 @@ import java.util.Date;
 import java.util.List;
 
 /**
- * Signs requests as upstream's signers do. It is separate from the CA, so that a start does not
- * load Bouncy Castle, whose signed jars cannot be in the AOT cache.
+ * Signs requests as upstream's signers do. It is separate from the CA, so that a start loads little
+ * of Bouncy Castle, whose signed jars cannot be in the AOT cache.
  */
 record CertificateIssuer(ClusterSigningCa authority) {
 
