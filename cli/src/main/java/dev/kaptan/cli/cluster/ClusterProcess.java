@@ -8,6 +8,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.store.StoreSnapshotRepository;
 import dev.kaptan.cli.supervisor.SupervisorHeartbeatSender;
@@ -265,7 +266,7 @@ public final class ClusterProcess {
             LOG.info("Certificates renewed, restarting the services");
             return true;
         } catch (IOException e) {
-            LOG.warn("Failed to renew certificates that expire soon: {}", e.getMessage());
+            LOG.warn("Failed to renew certificates that expire soon: {}", FileErrors.message(e));
             cluster.recordRenewalFailure();
             return false;
         }

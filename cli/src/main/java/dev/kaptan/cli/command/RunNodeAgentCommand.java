@@ -16,6 +16,7 @@ import dev.kaptan.cli.join.JoinedNodeConfig;
 import dev.kaptan.cli.join.NodeJoiner;
 import dev.kaptan.cli.pki.NodeCredentials;
 import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.relay.ApiServerRelay;
 import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.supervisor.SupervisorClient;
@@ -156,7 +157,7 @@ public final class RunNodeAgentCommand implements Callable<Integer> {
                 }
                 recordOverdueRenewals(files, agent);
             } catch (JoinException | IOException e) {
-                LOG.warn("Failed to renew the node's certificates: {}", e.getMessage());
+                LOG.warn("Failed to renew the node's certificates: {}", FileErrors.message(e));
                 agent.getBean(NodeAgent.class).recordRenewalFailure(false);
             }
         }

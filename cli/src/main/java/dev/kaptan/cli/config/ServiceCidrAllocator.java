@@ -2,6 +2,7 @@ package dev.kaptan.cli.config;
 
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.helpers.net.Ipv4Cidr;
@@ -70,7 +71,7 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
             return known;
         } catch (IOException e) {
             throw new StartupException(
-                    "cannot use %s: %s".formatted(dataDirectory, e.getMessage()), e);
+                    "cannot use %s: %s".formatted(dataDirectory, FileErrors.message(e)), e);
         }
     }
 

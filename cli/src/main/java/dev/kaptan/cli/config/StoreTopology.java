@@ -2,6 +2,7 @@ package dev.kaptan.cli.config;
 
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StartupException;
 
 import java.io.IOException;
@@ -29,7 +30,8 @@ public record StoreTopology(Path dataDirectory) {
         try {
             return DataDirectoryLayout.children(first).isEmpty() ? 0 : 1;
         } catch (IOException e) {
-            throw new StartupException("cannot read %s: %s".formatted(first, e.getMessage()), e);
+            throw new StartupException(
+                    "cannot read %s: %s".formatted(first, FileErrors.message(e)), e);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.control;
 
+import dev.kaptan.cli.platform.FileErrors;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -86,8 +87,7 @@ public final class ControlServer implements AutoCloseable {
             response.addAll(handler.handle(request, line -> sendProgress(connection, line)));
             return response;
         } catch (IOException | RuntimeException e) {
-            return List.of(
-                    ControlSocket.ERROR, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+            return List.of(ControlSocket.ERROR, FileErrors.message(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,8 @@ public record ClusterMetadata(
                             : new LegacyDataDirectory(dataDirectory).metadata();
             return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : earlier;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StartupException("cannot read %s: %s".formatted(file, e.getMessage()), e);
+            throw new StartupException(
+                    "cannot read %s: %s".formatted(file, FileErrors.message(e)), e);
         }
     }
 

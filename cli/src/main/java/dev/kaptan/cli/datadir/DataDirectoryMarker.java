@@ -1,7 +1,10 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.cli.platform.FileErrors;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -33,6 +36,9 @@ public final class DataDirectoryMarker {
      * @throws IOException if it is not writable
      */
     public static void claim(Path directory) throws IOException {
+        if (Files.isRegularFile(directory)) {
+            throw new NotDirectoryException(directory.toString());
+        }
         Files.createDirectories(directory);
         if (!isMarked(directory)) {
             var legacy = new LegacyDataDirectory(directory);
@@ -103,7 +109,7 @@ public final class DataDirectoryMarker {
     /** Returns the error message for a data directory that is not writable. */
     public static String unwritableMessage(Path directory, IOException cause) {
         return "the data directory %s cannot be written (%s): make it writable, or choose another --data-dir"
-                .formatted(directory, cause.getMessage());
+                .formatted(directory, FileErrors.message(cause));
     }
 
     private static void requireUnused(Path directory) throws IOException {

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.engine;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.platform.UserDirectories;
 import dev.kaptan.service.Sha256;
 
@@ -82,7 +83,9 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
             return Json.parse(Files.readAllBytes(file));
         } catch (IOException | RuntimeException e) {
             throw new IllegalArgumentException(
-                    "cannot read Docker's settings in %s: %s".formatted(file, e.getMessage()), e);
+                    "cannot read Docker's settings in %s: %s"
+                            .formatted(file, FileErrors.message(e)),
+                    e);
         }
     }
 }

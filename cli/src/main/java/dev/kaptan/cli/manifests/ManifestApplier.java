@@ -1,5 +1,6 @@
 package dev.kaptan.cli.manifests;
 
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.client.manifest.CrdEstablishedWaiter;
 import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
@@ -103,7 +104,11 @@ final class ManifestApplier {
             problem(file, file + ": is not UTF-8 text");
         } catch (ManifestException | IOException e) {
             unreadable.add(file);
-            problem(file, e instanceof IOException ? file + ": " + e : e.getMessage());
+            problem(
+                    file,
+                    e instanceof IOException
+                            ? file + ": " + FileErrors.message(e)
+                            : e.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.supervisor;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.platform.FileErrors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +141,7 @@ final class Supervisor {
             var process = start(restart);
             return process == null ? ChildExit.of(0) : watch(process);
         } catch (IOException e) {
-            log.accept("failed to start the cluster's process: " + e.getMessage());
+            log.accept("failed to start the cluster's process: " + FileErrors.message(e));
             return new ChildExit(1, String.valueOf(e.getMessage()));
         }
     }

@@ -9,6 +9,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
 import dev.kaptan.cli.datadir.MemorySize;
 import dev.kaptan.cli.install.HeapOptions;
+import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.platform.Platform;
 
 import java.io.IOException;
@@ -63,7 +64,7 @@ public record SupervisorMain(
                                     false)
                             .run();
         } catch (IllegalArgumentException | IOException e) {
-            System.err.println("kaptan: " + e.getMessage());
+            System.err.println("kaptan: " + FileErrors.message(e));
         }
         System.exit(code);
     }

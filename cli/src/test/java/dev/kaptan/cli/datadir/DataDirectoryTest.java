@@ -37,5 +37,7 @@ class DataDirectoryTest {
                 .isInstanceOf(StartupException.class)
                 .hasMessageStartingWith("the data directory " + file.resolve("data"))
                 .hasMessageEndingWith("make it writable, or choose another --data-dir");
+        assertThatThrownBy(() -> DataDirectory.open(file))
+                .hasMessageContaining("(" + file + ": not a directory)");
     }
 }
