@@ -1,6 +1,7 @@
 package dev.kaptan.controller.ownership;
 
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -21,12 +23,25 @@ final class ControllerExpectations {
 
     private final Map<ObjectKey, Expectation> byOwner = new ConcurrentHashMap<>();
     private final InstantSource clock;
+    private final DelayScheduler timers;
+    private final Consumer<ObjectKey> expired;
 
-    ControllerExpectations(InstantSource clock) {
+    /**
+     * @param expired receives an owner whose writes were never observed. A Pod that is created and
+     *     deleted between two lists causes no event that would enqueue it.
+     */
+    ControllerExpectations(
+            InstantSource clock, DelayScheduler timers, Consumer<ObjectKey> expired) {
         this.clock = clock;
+        this.timers = timers;
+        this.expired = expired;
     }
 
     private record Expectation(int creations, Set<String> deletions, Instant since) {
+        boolean isFulfilled() {
+            return creations == 0 && deletions.isEmpty();
+        }
+
         Expectation created(int count) {
             return new Expectation(Math.max(0, creations - count), deletions, since);
         }
@@ -42,11 +57,23 @@ final class ControllerExpectations {
     }
 
     void expectCreations(ObjectKey owner, int count) {
-        byOwner.put(owner, new Expectation(count, Set.of(), clock.instant()));
+        expect(owner, new Expectation(count, Set.of(), clock.instant()));
     }
 
     void expectDeletions(ObjectKey owner, Set<String> podUids) {
-        byOwner.put(owner, new Expectation(0, Set.copyOf(podUids), clock.instant()));
+        expect(owner, new Expectation(0, Set.copyOf(podUids), clock.instant()));
+    }
+
+    private void expect(ObjectKey owner, Expectation expectation) {
+        byOwner.put(owner, expectation);
+        timers.after(
+                TIMEOUT.plusSeconds(1),
+                () -> {
+                    var current = byOwner.get(owner);
+                    if (current != null && !current.isFulfilled() && isExpired(current)) {
+                        expired.accept(owner);
+                    }
+                });
     }
 
     /** Lowers the number of expected creations, after they were observed or have failed. */
@@ -62,9 +89,11 @@ final class ControllerExpectations {
     /** Returns whether the informer cache shows all of the owner's writes. */
     boolean isSatisfied(ObjectKey owner) {
         var expectation = byOwner.get(owner);
-        return expectation == null
-                || (expectation.creations == 0 && expectation.deletions.isEmpty())
-                || expectation.since.plus(TIMEOUT).isBefore(clock.instant());
+        return expectation == null || expectation.isFulfilled() || isExpired(expectation);
+    }
+
+    private boolean isExpired(Expectation expectation) {
+        return expectation.since.plus(TIMEOUT).isBefore(clock.instant());
     }
 
     void remove(ObjectKey owner) {

@@ -56,7 +56,11 @@ public final class OwnedPodTracker<T extends HasMetadata> {
         type = kind.type();
         selector = kind.selector();
         this.queue = queue;
-        expectations = new ControllerExpectations(context.controllers().monotonicClock());
+        expectations =
+                new ControllerExpectations(
+                        context.controllers().monotonicClock(),
+                        context.controllers().delayer(),
+                        queue::add);
         writer =
                 new PodControl(
                         context.client(),

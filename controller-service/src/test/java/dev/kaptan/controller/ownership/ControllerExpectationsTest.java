@@ -8,12 +8,20 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 class ControllerExpectationsTest {
     private final ObjectKey owner = new ObjectKey("space", "set");
     private Instant now = Instant.EPOCH;
-    private final ControllerExpectations expectations = new ControllerExpectations(() -> now);
+    private final Map<Instant, Runnable> timers = new HashMap<>();
+    private final List<ObjectKey> enqueued = new ArrayList<>();
+    private final ControllerExpectations expectations =
+            new ControllerExpectations(
+                    () -> now, (delay, task) -> timers.put(now.plus(delay), task), enqueued::add);
 
     @Test
     void noExpectationsAreSatisfied() {
@@ -46,5 +54,19 @@ class ControllerExpectationsTest {
         assertThat(expectations.isSatisfied(owner)).isFalse();
         now = now.plusMillis(1);
         assertThat(expectations.isSatisfied(owner)).isTrue();
+    }
+
+    @Test
+    void anOwnerIsEnqueuedOnlyIfItsExpectationsExpire() {
+        var other = new ObjectKey("space", "other");
+        expectations.expectCreations(other, 1);
+        expectations.created(other, 1);
+        now = now.plusSeconds(1);
+        expectations.expectCreations(owner, 1);
+        timers.forEach((due, task) -> {
+            now = due;
+            task.run();
+        });
+        assertThat(enqueued).containsExactly(owner);
     }
 }
