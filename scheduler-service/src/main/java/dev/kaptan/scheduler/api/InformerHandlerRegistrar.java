@@ -106,15 +106,8 @@ public final class InformerHandlerRegistrar {
             eventHandlers.podUpdated(PodReader.read(pod));
         }
 
-        /**
-         * Treats a changed UID as a delete and an add: the Pod was recreated while the watch was
-         * disconnected.
-         */
         @Override
         public void updated(Pod before, Pod after) {
-            if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
-                deleted(before);
-            }
             added(after);
         }
 

@@ -65,15 +65,8 @@ final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim
                 device -> owners.computeIfAbsent(device, free -> new LinkedHashSet<>()).add(uid));
     }
 
-    /**
-     * Treats a changed UID as a delete and an add: the claim was recreated while the watch was
-     * disconnected.
-     */
     @Override
     public synchronized void updated(ResourceClaim before, ResourceClaim after) {
-        if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
-            deleted(before);
-        }
         added(after);
     }
 

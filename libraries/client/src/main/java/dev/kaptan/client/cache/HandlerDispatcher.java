@@ -47,6 +47,10 @@ final class HandlerDispatcher<T extends HasMetadata> {
         }
     }
 
+    boolean deliversTo(InformerEventHandler<?> other) {
+        return handler == other;
+    }
+
     void deleted(T last) {
         var known = accepted.remove(ObjectKey.of(last));
         try {

@@ -3,9 +3,10 @@ package dev.kaptan.client.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,7 +16,7 @@ public final class Informer<T extends HasMetadata> {
     private final WatchedResource<T> resource;
     private final SkippedObjectTracker skips;
     private final IndexedStore<T> store;
-    private final List<HandlerDispatcher<T>> deliveries = new ArrayList<>();
+    private final List<HandlerDispatcher<T>> deliveries = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final CountDownLatch synced = new CountDownLatch(1);
     private volatile boolean served = true;
@@ -61,6 +62,11 @@ public final class Informer<T extends HasMetadata> {
             lock.unlock();
         }
         return this;
+    }
+
+    /** Takes no lock, because the caller may hold one that a running handler waits for. */
+    void removeHandler(InformerEventHandler<? super T> handler) {
+        deliveries.removeIf(each -> each.deliversTo(handler));
     }
 
     /** Returns whether the initial list has been cached and delivered to the handlers. */
@@ -149,8 +155,13 @@ public final class Informer<T extends HasMetadata> {
     }
 
     private void put(T object) {
-
-        var before = store.put(ObjectKey.of(object), object);
+        var key = ObjectKey.of(object);
+        var known = store.get(key);
+        if (known != null
+                && !Objects.equals(known.getMetadata().getUid(), object.getMetadata().getUid())) {
+            drop(known); // it was deleted and created again between two lists
+        }
+        var before = store.put(key, object);
         deliveries.forEach(handlerDispatcher -> handlerDispatcher.changed(before, object));
         skips.finishHandling(object);
     }

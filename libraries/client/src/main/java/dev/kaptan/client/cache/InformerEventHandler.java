@@ -15,7 +15,10 @@ public interface InformerEventHandler<T> {
     /** Called when an object is added to the cache. */
     void added(T object);
 
-    /** Called when an object changes. After a reconnect, before and after may be equal. */
+    /**
+     * Called when an object changes. After a reconnect, before and after may be equal. They always
+     * have the same UID: an object that was recreated is reported as deleted and added.
+     */
     void updated(T before, T after);
 
     /** Called with the last known state of a deleted object. */

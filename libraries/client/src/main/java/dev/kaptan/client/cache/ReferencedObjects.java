@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -25,7 +24,7 @@ public final class ReferencedObjects<T extends HasMetadata & Namespaced> {
     private final Supplier<SharedInformers> informers;
     private final Class<T> type;
     private final Runnable changed;
-    private final Map<ObjectKey, Informer<T>> watched = new HashMap<>();
+    private final Map<ObjectKey, InformerRegistration<T>> watched = new HashMap<>();
     private final Set<ObjectKey> used = new HashSet<>();
     private boolean complete = true;
 
@@ -45,7 +44,7 @@ public final class ReferencedObjects<T extends HasMetadata & Namespaced> {
             return null;
         }
         used.add(key);
-        var informer = watched.computeIfAbsent(key, this::watch);
+        var informer = watched.computeIfAbsent(key, this::watch).informer();
         complete &= informer.synced();
         return informer.store().get(key);
     }
@@ -56,26 +55,23 @@ public final class ReferencedObjects<T extends HasMetadata & Namespaced> {
      * @return whether all those lookups came from synced informers
      */
     public boolean endSync() {
-        for (var key : List.copyOf(watched.keySet())) {
+        watched.forEach((key, registration) -> {
             if (!used.contains(key)) {
-                watched.remove(key);
-                informers.get().stop(resource(key));
+                registration.close();
             }
-        }
+        });
+        watched.keySet().retainAll(used);
         used.clear();
         boolean result = complete;
         complete = true;
         return result;
     }
 
-    private Informer<T> watch(ObjectKey key) {
+    private InformerRegistration<T> watch(ObjectKey key) {
         return informers
                 .get()
-                .of(resource(key))
-                .handle(InformerEventHandler.onAny(any -> changed.run()));
-    }
-
-    private WatchedResource<T> resource(ObjectKey key) {
-        return WatchedResource.named(key.requiredNamespace(), type, key.name());
+                .register(
+                        WatchedResource.named(key.requiredNamespace(), type, key.name()),
+                        InformerEventHandler.onAny(any -> changed.run()));
     }
 }

@@ -66,12 +66,44 @@ public final class SharedInformers implements AutoCloseable {
         return of(resource, false);
     }
 
-    @SuppressWarnings("unchecked") // the resource determines the type
     private <T extends HasMetadata> Informer<T> of(WatchedResource<T> resource, boolean optional) {
+        return acquire(resource, optional).informer;
+    }
+
+    /**
+     * Adds a handler to the informer for a resource that is needed only for a while. The informer
+     * stops with its last registration, unless {@link #of} has returned it.
+     */
+    public <T extends HasMetadata> InformerRegistration<T> register(
+            WatchedResource<T> resource, InformerEventHandler<? super T> handler) {
+        var running = acquire(resource, false);
+        return new InformerRegistration<>(
+                running.informer.handle(handler),
+                () -> {
+                    running.informer.removeHandler(handler);
+                    release(running);
+                });
+    }
+
+    @SuppressWarnings("unchecked") // the resource determines the type
+    private <T extends HasMetadata> RunningInformer<T> acquire(
+            WatchedResource<T> resource, boolean optional) {
         lock.lock();
         try {
-            return (Informer<T>)
-                    all.computeIfAbsent(resource, absent -> create(resource, optional)).informer;
+            var running = all.computeIfAbsent(resource, absent -> create(resource, optional));
+            running.users++;
+            return (RunningInformer<T>) running;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void release(RunningInformer<?> running) {
+        lock.lock();
+        try {
+            if (--running.users == 0 && all.remove(running.informer.resource(), running)) {
+                running.stop();
+            }
         } finally {
             lock.unlock();
         }
@@ -147,7 +179,10 @@ public final class SharedInformers implements AutoCloseable {
         }
     }
 
-    /** Stops watching a resource and removes its informer. */
+    /**
+     * Stops the informer of a resource for all of its users, whose cache then stays as it is. Use
+     * {@link #register} unless the resource is no longer served.
+     */
     public void stop(WatchedResource<?> resource) {
         lock.lock();
         try {
@@ -175,6 +210,7 @@ public final class SharedInformers implements AutoCloseable {
         private final Informer<T> informer;
         private final InformerFeed feed;
         private final Thread thread;
+        private long users;
 
         RunningInformer(Informer<T> informer, InformerFeed feed) {
             this.informer = informer;

@@ -57,6 +57,15 @@ class ReferencedObjectsTest {
                         assertThat(uri.getQuery()).contains("fieldSelector=metadata.name=a");
                     });
 
+            var other = new ReferencedObjects<>(() -> informers, Secret.class, () -> {});
+            assertThat(other.get(KEY)).isNotNull();
+            other.endSync();
+            other.endSync();
+            assertThat(other.get(KEY)).as("the first user keeps the informer running").isNotNull();
+            assertThat(lists).hasSize(1);
+            other.endSync();
+            other.endSync();
+
             assertThat(secrets.endSync()).isTrue();
             secrets.endSync();
             Polling.await("a new informer").until(() -> secrets.get(KEY) != null);

@@ -187,6 +187,28 @@ class SharedInformersTest {
     }
 
     @Test
+    void anObjectThatWasRecreatedBetweenListsIsDeletedAndAdded() throws Exception {
+        list = list("10", item("a", "5").replace("\"name\"", "\"uid\":\"old\",\"name\""));
+        informers.start();
+        assertThat(next()).isEqualTo("+a");
+        list = list("90", item("a", "80").replace("\"name\"", "\"uid\":\"new\",\"name\""));
+        lines.add(event("ERROR", "{\"kind\":\"Status\",\"code\":410,\"reason\":\"Expired\"}"));
+        assertThat(List.of(next(), next())).containsExactly("-a", "+a");
+    }
+
+    @Test
+    void aClosedRegistrationRemovesOnlyItsHandler() throws Exception {
+        var registration =
+                informers.register(WatchedResource.of(ConfigMap.class), new RecordingHandler());
+        registration.close();
+        registration.close();
+        informers.start();
+        lines.add(event("ADDED", item("a", "11")));
+        lines.add(event("ADDED", item("b", "12")));
+        assertThat(List.of(next(), next())).containsExactly("+a", "+b");
+    }
+
+    @Test
     void aHandlerAddedLaterReceivesExistingObjects() throws Exception {
         list = list("10", item("a", "5"));
         informers.start();

@@ -1,7 +1,7 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.InformerRegistration;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.ReferencedObjects;
 import dev.kaptan.client.cache.SharedInformers;
@@ -23,7 +23,7 @@ public final class TlsSecretCache {
 
     private final Supplier<SharedInformers> clusterInformers;
     private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
-    private @Nullable Informer<Secret> secrets;
+    private @Nullable InformerRegistration<Secret> secrets;
 
     /**
      * Creates the cache.
@@ -40,8 +40,8 @@ public final class TlsSecretCache {
             secrets =
                     clusterInformers
                             .get()
-                            .of(SECRETS)
-                            .handle(
+                            .register(
+                                    SECRETS,
                                     InformerEventHandler.onAny(
                                             secret -> listeners.forEach(Runnable::run)));
         }
@@ -49,8 +49,8 @@ public final class TlsSecretCache {
 
     /** Removes a listener added by {@link #subscribe}. Removing the last one stops the watch. */
     public synchronized void unsubscribe(Runnable listener) {
-        if (listeners.remove(listener) && listeners.isEmpty()) {
-            clusterInformers.get().stop(SECRETS);
+        if (listeners.remove(listener) && listeners.isEmpty() && secrets != null) {
+            secrets.close();
             secrets = null;
         }
     }
@@ -62,7 +62,7 @@ public final class TlsSecretCache {
 
     /** Returns whether the Secret informer has synced or is not running. */
     public synchronized boolean synced() {
-        return secrets == null || secrets.synced();
+        return secrets == null || secrets.informer().synced();
     }
 
     /**
@@ -71,7 +71,7 @@ public final class TlsSecretCache {
      * @throws IllegalArgumentException if the Secret is missing or invalid
      */
     public synchronized @Nullable TlsCertificate find(ObjectKey key) {
-        var followed = secrets;
+        var followed = secrets == null ? null : secrets.informer();
         if (followed == null || !followed.synced()) {
             return null;
         }

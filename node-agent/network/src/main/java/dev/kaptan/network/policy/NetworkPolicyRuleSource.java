@@ -2,6 +2,7 @@ package dev.kaptan.network.policy;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.InformerRegistration;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
@@ -46,9 +47,22 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
     private record StartingPod(Pod pod, String address, Instant since) {}
 
     private record PolicyInformers(
-            SharedInformers informers, Informer<Pod> pods, Informer<Namespace> namespaces) {
+            InformerRegistration<Pod> podWatch, InformerRegistration<Namespace> namespaceWatch) {
+        Informer<Pod> pods() {
+            return podWatch.informer();
+        }
+
+        Informer<Namespace> namespaces() {
+            return namespaceWatch.informer();
+        }
+
         boolean synced() {
-            return pods.synced() && namespaces.synced();
+            return pods().synced() && namespaces().synced();
+        }
+
+        void close() {
+            podWatch.close();
+            namespaceWatch.close();
         }
     }
 
@@ -176,16 +190,13 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
 
     private PolicyInformers watch() {
         var informers = clusterInformers.get();
-        var pods = informers.of(PODS).handle(podHandler());
-        var namespaces =
-                informers
-                        .of(NAMESPACES)
-                        .handle(
-                                InformerEventHandler.onAny(namespace ->
-                                        markChanged(
-                                                changedNamespaces,
-                                                namespace.getMetadata().getName())));
-        return new PolicyInformers(informers, pods, namespaces);
+        return new PolicyInformers(
+                informers.register(PODS, podHandler()),
+                informers.register(
+                        NAMESPACES,
+                        InformerEventHandler.onAny(namespace ->
+                                markChanged(
+                                        changedNamespaces, namespace.getMetadata().getName()))));
     }
 
     /** Ignores the Pod updates that do not affect policies. */
@@ -257,8 +268,7 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
         changedPolicies.clear();
         var changes = planner.drainChanges();
         if (planner.isEmpty() && policies.store().size() == 0) {
-            watched.informers().stop(PODS);
-            watched.informers().stop(NAMESPACES);
+            watched.close();
             policyInformers = null;
             planner = new PolicyPlanner(dnsAddresses, proxyAddress);
         }

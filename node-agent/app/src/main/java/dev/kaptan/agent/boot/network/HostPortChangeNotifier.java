@@ -33,12 +33,7 @@ public record HostPortChangeNotifier(
 
     @Override
     public void updated(Pod before, Pod after) {
-        if (before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
-            report(after, ports(before), ports(after));
-        } else {
-            deleted(before);
-            added(after);
-        }
+        report(after, ports(before), ports(after));
     }
 
     @Override

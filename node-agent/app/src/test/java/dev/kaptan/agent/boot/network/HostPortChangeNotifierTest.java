@@ -21,22 +21,22 @@ class HostPortChangeNotifierTest {
     private final HostPortChangeNotifier handler =
             new HostPortChangeNotifier("127.0.0.2", "10.244.0.1", (_, ports) -> reports.add(ports));
 
-    private static Pod pod(String uid, String status) {
+    private static Pod pod(String status) {
         return Serialization.unmarshal(
                 """
-                metadata: {uid: %s}
+                metadata: {uid: a}
                 spec: {containers: [{name: c, ports: [{containerPort: 80, hostPort: 8088}, {containerPort: 81}]}]}
                 status: {%s}
                 """
-                        .formatted(uid, status),
+                        .formatted(status),
                 Pod.class);
     }
 
     @Test
     void podHoldsItsPortsFromGettingAnIpUntilItTerminates() {
-        var pending = pod("a", "phase: Pending");
-        var running = pod("a", "phase: Running, podIP: 10.244.0.7");
-        var failed = pod("a", "phase: Failed, podIP: 10.244.0.7");
+        var pending = pod("phase: Pending");
+        var running = pod("phase: Running, podIP: 10.244.0.7");
+        var failed = pod("phase: Failed, podIP: 10.244.0.7");
 
         handler.added(pending);
         handler.updated(pending, running);
@@ -45,14 +45,5 @@ class HostPortChangeNotifierTest {
         handler.deleted(failed);
 
         assertThat(reports).containsExactly(PORTS, List.of());
-    }
-
-    @Test
-    void aPodThatWasReplacedWhileTheWatchWasDownLosesItsPorts() {
-        var status = "phase: Running, podIP: 10.244.0.7";
-
-        handler.updated(pod("a", status), pod("b", status));
-
-        assertThat(reports).containsExactly(List.of(), PORTS);
     }
 }
