@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 
 /** Processes one object at a time: reads its state, plans, executes the plan. */
 final class GarbageCollector {
+    /** Not a backoff, which every event of a dependent would double. */
+    private static final Duration SYNC_POLL_INTERVAL = Duration.ofMillis(250);
+
     private final OwnerGraph graph;
     private final GarbageCollectorClient client;
     private final EventRecorder events;
@@ -67,18 +71,27 @@ final class GarbageCollector {
             graph.removeVirtual(id.uid()).forEach(queue.get()::add);
             return ReconcileResult.done();
         }
-        // Removing the finalizer too early would delete dependents that were to be orphaned.
-        if ((graphNode.isOrphaningDependents() || graphNode.isDeletingDependents())
-                && !graphSynced.getAsBoolean()) {
-            return ReconcileResult.retry();
+        var owners = ownersOf(graphNode);
+        if (needsAllDependents(graphNode, owners) && !graphSynced.getAsBoolean()) {
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
-        var dependents = graph.dependents(id.uid());
         execute(
                 graphNode,
-                GarbageCollectionPlanner.plan(graphNode, dependents, ownersOf(graphNode)));
+                GarbageCollectionPlanner.plan(graphNode, graph.dependents(id.uid()), owners));
         // An owner that is deleted before its informer lists it causes no event
         // (kubernetes/kubernetes#56121).
         return graph.find(id.uid()) == null ? ReconcileResult.retry() : ReconcileResult.done();
+    }
+
+    /**
+     * With some dependents missing, an orphan deletion would delete them, and a foreground deletion
+     * would not wait for them.
+     */
+    private static boolean needsAllDependents(
+            OwnerGraphNode graphNode, Map<String, OwnerState> owners) {
+        return graphNode.isOrphaningDependents()
+                || graphNode.isDeletingDependents()
+                || owners.containsValue(OwnerState.WAITING);
     }
 
     /**

@@ -64,7 +64,11 @@ final class OwnerGraphBuilder {
     /** By collection path. */
     private final Map<String, Monitor> monitors = new HashMap<>();
 
-    private record Monitor(ApiResource resource, Informer<?> informer, Instant syncDeadline) {}
+    private record Monitor(ApiResource resource, Informer<?> informer, Instant syncDeadline) {
+        boolean isOtherVersionOf(ApiResource other) {
+            return resource.group().equals(other.group()) && resource.kind().equals(other.kind());
+        }
+    }
 
     /**
      * @param clock a monotonic clock
@@ -91,14 +95,31 @@ final class OwnerGraphBuilder {
     synchronized void syncMonitors(DiscoveryClient.DiscoveredResources found) {
         var gone = new HashMap<>(monitors);
         gone.values().removeIf(each -> found.failed().contains(each.resource().apiVersion()));
-        found.resources().forEach(resources::put);
         for (var resource : found.resources()) {
+            resources.put(resource);
             gone.remove(resource.path(null));
+        }
+        gone.values()
+                .forEach(monitor -> {
+                    stopMonitor(monitor.resource().path(null));
+                    // Other objects stay, because a 404 for their resource would not show that they
+                    // are gone.
+                    if (found.resources().stream().anyMatch(monitor::isOtherVersionOf)) {
+                        removeObjects(monitor);
+                    }
+                });
+        for (var resource : found.resources()) {
             if (resource.isCollectable() && !IGNORED.contains(resource.plural())) {
                 monitor(resource);
             }
         }
-        gone.keySet().forEach(this::stopMonitor);
+    }
+
+    /** The next informer reports nothing about objects that are deleted before it lists. */
+    private void removeObjects(Monitor monitor) {
+        for (HasMetadata object : monitor.informer().store().list()) {
+            graph.remove(object.getMetadata().getUid()).forEach(queue.get()::add);
+        }
     }
 
     /** Returns whether every resource has been listed, or has failed to for too long. */
@@ -146,9 +167,6 @@ final class OwnerGraphBuilder {
 
         @Override
         public void updated(HasMetadata before, HasMetadata after) {
-            if (!before.getMetadata().getUid().equals(after.getMetadata().getUid())) {
-                deleted(before);
-            }
             added(after);
         }
 

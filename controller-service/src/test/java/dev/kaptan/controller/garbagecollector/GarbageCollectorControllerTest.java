@@ -8,6 +8,7 @@ import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -23,8 +24,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
-/** Deletions while the informer of Secrets has not listed, as right after a start. */
+/** Deletions while an informer has not listed, as right after a start. */
 class GarbageCollectorControllerTest {
 
     private static final String SECRETS = "/api/v1/secrets";
@@ -32,14 +35,22 @@ class GarbageCollectorControllerTest {
     /** Enough for minutes of the informer's backoff. */
     private static final int FAILED_LISTS = 30;
 
+    private static final String CRD =
+            """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: widgets.example.com}
+            spec: {group: example.com, scope: Cluster, names: {plural: widgets, kind: Widget}, versions: [%s]}
+            """;
+    private static final String VERSION =
+            "{name: %s, served: true, storage: %s, schema: {openAPIV3Schema: {type: object}}}";
+
     private SimulatedCluster cluster;
 
     @BeforeEach
     void failTheListsOfSecrets() throws Exception {
         cluster = new SimulatedCluster(Instant.parse("2026-01-01T12:00:00Z"));
-        for (int i = 0; i < FAILED_LISTS; i++) {
-            cluster.failNext("GET", SECRETS, 403);
-        }
+        failLists(SECRETS);
     }
 
     @AfterEach
@@ -89,12 +100,77 @@ class GarbageCollectorControllerTest {
     }
 
     @Test
+    void aForegroundDeletionWaitsForTheDependentsOfDependents() {
+        var owner = configMap("owner");
+        var middle = configMap("middle", referenceTo(owner));
+        secret("last", referenceTo(middle));
+        cluster.client
+                .resource(owner)
+                .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                .delete();
+        startCollector();
+        assertThat(current(middle)).isNotNull();
+    }
+
+    @Test
     void aResourceThatCannotBeListedDelaysAFinalizerOnlyUntilTheTimeout() {
         var owner = configMap("owner");
-        cluster.client.resource(owner).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        var dependents =
+                IntStream.range(0, 20)
+                        .mapToObj(i -> configMap("d" + i, referenceTo(owner)))
+                        .toList();
+        cluster.client
+                .resource(owner)
+                .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                .delete();
         startCollector();
+        for (var dependent : dependents) {
+            cluster.client.resource(dependent).delete();
+            cluster.clock.advance(Duration.ofSeconds(1));
+        }
         cluster.clock.advance(OwnerGraphBuilder.SYNC_TIMEOUT);
         awaitDeletion(owner);
+    }
+
+    @Test
+    void collectsTheDependentOfAnOwnerThatIsDeletedWhileItsVersionChanges() {
+        cluster.apply(CRD.formatted(VERSION.formatted("v1", true)));
+        var widgets = "/apis/example.com/v1/widgets";
+        var widget =
+                "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Widget\",\"metadata\":{\"name\":\"w\"}}";
+        var created =
+                Polling.await("the CRD")
+                        .until(() -> cluster.client.raw(widgets, "POST", widget), Objects::nonNull);
+        var owner =
+                cluster.client
+                        .getKubernetesSerialization()
+                        .unmarshal(created, GenericKubernetesResource.class);
+        var dependent = configMap("dependent", referenceTo(owner));
+        startCollector();
+        cluster.eventually("the list", cluster::unsynced, List.of(SECRETS)::equals);
+
+        var newWidgets = "/apis/example.com/v2/widgets";
+        failLists(newWidgets);
+        cluster.client
+                .resource(
+                        CRD.formatted(
+                                VERSION.formatted("v1", true)
+                                        + ","
+                                        + VERSION.formatted("v2", false)))
+                .update();
+        Polling.await("the new informer")
+                .until(() -> {
+                    cluster.clock.advance(Duration.ofMinutes(1));
+                    return cluster.unsynced().contains(newWidgets);
+                });
+        cluster.client.raw(widgets + "/w", "DELETE", null);
+        awaitDeletion(dependent);
+    }
+
+    private void failLists(String path) {
+        for (int i = 0; i < FAILED_LISTS; i++) {
+            cluster.failNext("GET", path, 403);
+        }
     }
 
     /** Returns when the collector has processed all ConfigMaps. */
