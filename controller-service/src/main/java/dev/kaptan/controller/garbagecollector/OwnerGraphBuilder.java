@@ -2,6 +2,7 @@ package dev.kaptan.controller.garbagecollector;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
+import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.workqueue.WorkQueue;
@@ -23,6 +24,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +66,12 @@ final class OwnerGraphBuilder {
     /** By collection path. */
     private final Map<String, Monitor> monitors = new HashMap<>();
 
+    private final List<Monitor> stopped = new ArrayList<>();
+
     private record Monitor(ApiResource resource, Informer<?> informer, Instant syncDeadline) {
-        boolean isOtherVersionOf(ApiResource other) {
-            return resource.group().equals(other.group()) && resource.kind().equals(other.kind());
+        boolean watchesSameKind(Monitor other) {
+            return resource.group().equals(other.resource.group())
+                    && resource.kind().equals(other.resource.kind());
         }
     }
 
@@ -99,27 +104,37 @@ final class OwnerGraphBuilder {
             resources.put(resource);
             gone.remove(resource.path(null));
         }
-        gone.values()
-                .forEach(monitor -> {
-                    stopMonitor(monitor.resource().path(null));
-                    // Other objects stay, because a 404 for their resource would not show that they
-                    // are gone.
-                    if (found.resources().stream().anyMatch(monitor::isOtherVersionOf)) {
-                        removeObjects(monitor);
-                    }
-                });
+        gone.keySet().forEach(this::stopMonitor);
+        stopped.addAll(gone.values());
         for (var resource : found.resources()) {
             if (resource.isCollectable() && !IGNORED.contains(resource.plural())) {
                 monitor(resource);
             }
         }
+        stopped.removeIf(this::removeMissedDeletions);
     }
 
-    /** The next informer reports nothing about objects that are deleted before it lists. */
-    private void removeObjects(Monitor monitor) {
-        for (HasMetadata object : monitor.informer().store().list()) {
-            graph.remove(object.getMetadata().getUid()).forEach(queue.get()::add);
+    /**
+     * Removes the objects that were deleted after one version's informer stopped and before the
+     * next one listed. Returns false until it has listed.
+     */
+    private boolean removeMissedDeletions(Monitor previous) {
+        var next = monitors.values().stream().filter(previous::watchesSameKind).findFirst();
+        if (next.isEmpty()) {
+            return true; // a resource that is no longer served may still have its objects
         }
+        var informer = next.get().informer();
+        if (!informer.synced()) {
+            return false;
+        }
+        for (HasMetadata object : previous.informer().store().list()) {
+            var uid = object.getMetadata().getUid();
+            HasMetadata current = informer.store().get(ObjectKey.of(object));
+            if (current == null || !current.getMetadata().getUid().equals(uid)) {
+                graph.remove(uid).forEach(queue.get()::add);
+            }
+        }
+        return true;
     }
 
     /** Returns whether every resource has been listed, or has failed to for too long. */

@@ -87,9 +87,7 @@ class GarbageCollectorControllerTest {
         startCollector();
         assertThat(current(owner)).isNotNull();
 
-        for (int i = 0; i < FAILED_LISTS; i++) {
-            var unused = catchThrowable(() -> cluster.client.raw(SECRETS));
-        }
+        allowLists(SECRETS);
         cluster.eventually("all lists", cluster::unsynced, List::isEmpty);
         awaitDeletion(owner);
         if (policy == DeletionPropagation.ORPHAN) {
@@ -164,7 +162,14 @@ class GarbageCollectorControllerTest {
                     return cluster.unsynced().contains(newWidgets);
                 });
         cluster.client.raw(widgets + "/w", "DELETE", null);
-        awaitDeletion(dependent);
+        allowLists(newWidgets);
+        awaitDeletion(dependent, Duration.ofMinutes(1));
+    }
+
+    private void allowLists(String path) {
+        for (int i = 0; i < FAILED_LISTS; i++) {
+            var unused = catchThrowable(() -> cluster.client.raw(path));
+        }
     }
 
     private void failLists(String path) {
@@ -183,9 +188,13 @@ class GarbageCollectorControllerTest {
     }
 
     private void awaitDeletion(HasMetadata object) {
+        awaitDeletion(object, Duration.ofMillis(100));
+    }
+
+    private void awaitDeletion(HasMetadata object, Duration clockStep) {
         Polling.await("the deletion of " + object.getMetadata().getName())
                 .until(() -> {
-                    cluster.clock.advance(Duration.ofMillis(100));
+                    cluster.clock.advance(clockStep);
                     return current(object) == null;
                 });
     }
