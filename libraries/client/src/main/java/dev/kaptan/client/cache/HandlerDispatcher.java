@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Delivers changes to one event handler. If the handler throws, its next update for that object
@@ -32,6 +33,12 @@ final class HandlerDispatcher<T extends HasMetadata> {
      * @param before null if the object is new in the cache
      */
     void changed(@Nullable T before, T after) {
+        if (before != null
+                && !Objects.equals(before.getMetadata().getUid(), after.getMetadata().getUid())) {
+            deleted(before); // it was recreated between two lists
+            changed(null, after);
+            return;
+        }
         var key = ObjectKey.of(after);
         var known = accepted.isEmpty() ? before : accepted.getOrDefault(key, before);
         try {

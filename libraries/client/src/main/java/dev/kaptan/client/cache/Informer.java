@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -155,13 +154,7 @@ public final class Informer<T extends HasMetadata> {
     }
 
     private void put(T object) {
-        var key = ObjectKey.of(object);
-        var known = store.get(key);
-        if (known != null
-                && !Objects.equals(known.getMetadata().getUid(), object.getMetadata().getUid())) {
-            drop(known); // it was deleted and created again between two lists
-        }
-        var before = store.put(key, object);
+        var before = store.put(ObjectKey.of(object), object);
         deliveries.forEach(handlerDispatcher -> handlerDispatcher.changed(before, object));
         skips.finishHandling(object);
     }

@@ -17,7 +17,8 @@ public interface InformerEventHandler<T> {
 
     /**
      * Called when an object changes. After a reconnect, before and after may be equal. They always
-     * have the same UID: an object that was recreated is reported as deleted and added.
+     * have the same UID: a recreated object is reported as deleted and added, while the store
+     * already has the new one.
      */
     void updated(T before, T after);
 

@@ -47,8 +47,7 @@ class ReferencedObjectsTest {
             informers.start();
             var secrets = new ReferencedObjects<>(() -> informers, Secret.class, () -> {});
             assertThat(secrets.get(new ObjectKey("n", "a,type!=b"))).isNull();
-            Polling.await("the Secret").until(() -> secrets.get(KEY) != null);
-            secrets.endSync();
+            Polling.await("the Secret").until(() -> secrets.get(KEY) != null && secrets.endSync());
             assertThat(secrets.get(KEY)).isNotNull();
             assertThat(lists)
                     .singleElement()
