@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
 
@@ -24,13 +25,15 @@ final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        System.out.println(
-                new ClusterStopper(cluster).stop(System.out::println)
-                        ? "Kaptan has stopped. Its containers keep running until the next start"
-                                + " adopts them; "
-                                + cluster.command("reset")
-                                + " removes them."
-                        : "Kaptan is not running.");
+        boolean stopped = new ClusterStopper(cluster).stop(System.out::println);
+        System.out.println(stopped ? stoppedMessage(cluster) : "Kaptan is not running.");
         return 0;
+    }
+
+    private static String stoppedMessage(ClusterHandle cluster) {
+        return cluster.isSimulated()
+                ? "Kaptan has stopped."
+                : "Kaptan has stopped. Its containers keep running until the next start adopts them; %s removes them."
+                        .formatted(cluster.command("reset"));
     }
 }
