@@ -39,10 +39,11 @@ import java.util.UUID;
  */
 public final class ContainerCluster implements AutoCloseable {
 
-    /**
-     * Exists from {@code up} to {@code down}. The entrypoint then starts the cluster that it names.
-     */
-    private static final String RUNNING_MARKER = "/data/running";
+    private static final String VOLUME = "/data";
+    private static final String MARKER_NAME = "running";
+
+    /** Names the cluster from {@code up} to {@code down}. The entrypoint then starts it. */
+    private static final String RUNNING_MARKER = VOLUME + "/" + MARKER_NAME;
 
     /** The files that commands on the host read. */
     private static final List<String> EXPORTED =
@@ -96,11 +97,17 @@ public final class ContainerCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         var spec = NodeContainerSpec.of(config, System.getenv());
         var command = upCommand(config, specified);
-        int code = isRunning() ? run(command) : start(spec, config, command);
+        int code = isRunning() ? join(command) : start(spec, config, command);
         if (code == 0) {
             exportFiles();
         }
         return code;
+    }
+
+    /** The engine may have just restarted the container, whose entrypoint starts the cluster. */
+    private int join(List<String> command) throws IOException, InterruptedException {
+        container.start();
+        return run(command);
     }
 
     private static List<String> upCommand(ClusterConfig config, Set<ClusterSetting> specified) {
@@ -164,6 +171,10 @@ public final class ContainerCluster implements AutoCloseable {
             if (!container.matches(image, spec)) {
                 System.out.println("Creating the container " + container.name());
                 container.recreate(image, spec);
+            }
+            if (!container.isRunning()) {
+                // Otherwise the entrypoint would start the cluster too, with its old options.
+                container.truncate(VOLUME, MARKER_NAME);
             }
             container.start();
         } catch (ContainerRuntimeException e) {

@@ -17,6 +17,7 @@ import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +115,20 @@ record NodeContainer(OuterEngine engine, String dockerHost, String name) {
         return new Mount().withType(MountType.BIND).withSource(source).withTarget(target);
     }
 
-    /** Starts the container if necessary, and returns when commands can run in it. */
+    /** Empties or creates a file. This also works while the container is stopped. */
+    void truncate(String directory, String file) throws IOException {
+        var archive = new ByteArrayInputStream(TarArchives.ofEmptyFile(file));
+        engine.call(docker ->
+                docker.copyArchiveToContainerCmd(name)
+                        .withRemotePath(directory)
+                        .withTarInputStream(archive)
+                        .exec());
+    }
+
+    /**
+     * Starts the container if necessary. Returns when commands can run in it, and its entrypoint is
+     * no longer starting the cluster.
+     */
     void start() throws IOException, InterruptedException {
         if (!isRunning()) {
             engine.call(docker -> docker.startContainerCmd(name).exec());

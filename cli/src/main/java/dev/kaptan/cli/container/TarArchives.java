@@ -30,4 +30,13 @@ final class TarArchives {
         }
         return bytes.toByteArray();
     }
+
+    static byte[] ofEmptyFile(String name) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var tar = new TarArchiveOutputStream(bytes, "UTF-8")) {
+            tar.putArchiveEntry(new TarArchiveEntry(name));
+            tar.closeArchiveEntry();
+        }
+        return bytes.toByteArray();
+    }
 }

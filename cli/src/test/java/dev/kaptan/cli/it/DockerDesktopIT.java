@@ -244,6 +244,23 @@ class DockerDesktopIT {
 
     @Test
     @Order(8)
+    void upWorksOnAContainerThatWasStoppedOrIsResuming() {
+        var node =
+                succeed("docker ps --filter publish=%d --format {{.Names}}".formatted(apiPort))
+                        .strip();
+        // The other container takes the node's IP address.
+        succeed(
+                "docker stop %s && docker run -d --rm --name other --network %1$s busybox:1.36 sleep 600"
+                        .formatted(node));
+        assertThat(succeed("kaptan up")).contains("Kaptan is up");
+        awaitOutput(CURL + "localhost:" + webPort, "second");
+
+        succeed("docker rm -f other && docker restart " + node);
+        assertThat(succeed("kaptan up")).contains("already running");
+    }
+
+    @Test
+    @Order(9)
     void afterAPowerLossTheClusterReturnsByItself() {
         succeed("kaptan kubectl create configmap acknowledged");
         desktop.powerOff();
