@@ -13,6 +13,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 import tools.jackson.databind.JsonNode;
 
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Round-trips upstream's fixtures of Kubernetes 1.37, in which every field is set. They are the
  * files {@code testdata/HEAD} of k8s.io/api, and are not part of this repository: {@code
- * -Dkaptan.fixtures=DIR} names their directory. Without them there are no tests.
+ * -Dkaptan.fixtures=DIR} names their directory. Without them the test is skipped.
  */
 class ApiFixturesTest {
 
@@ -33,7 +34,12 @@ class ApiFixturesTest {
                     System.getProperty(
                             "kaptan.fixtures", "../../../shared/reference/api-fixtures-1.37"));
 
+    static boolean hasFixtures() {
+        return Files.isDirectory(FIXTURES);
+    }
+
     @TestFactory
+    @EnabledIf(value = "hasFixtures", disabledReason = "upstream's fixtures are not here")
     Stream<DynamicTest> everyFieldSurvivesJsonAndProtobuf() {
         return BuiltInKinds.kinds(KubernetesRelease.V1_37).all().stream()
                 .filter(kind -> Files.exists(file(kind, "json")))
