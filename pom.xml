@@ -69,11 +69,14 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Without a toolchain, the build's programs would run on the java of the PATH, which may be older. -->
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+    <!-- The prefix of the JDK's programs that the build starts. The toolchain resolves a name without one. -->
+    <jdk.bin/>
     <maven.compiler.fork>true</maven.compiler.fork>
     <!-- Warnings fail nothing and cost compile time. -Derror-prone.checks= shows them. -->
     <error-prone.checks>-XepDisableAllWarnings -Xep:NullAway:ERROR</error-prone.checks>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
     <spring-boot.version>4.1.2</spring-boot.version>
     <fabric8.version>8.0.0</fabric8.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -425,6 +428,7 @@
       </activation>
       <properties>
         <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
+        <jdk.bin>${java.home}/bin/</jdk.bin>
         <maven.compiler.fork>false</maven.compiler.fork>
       </properties>
     </profile>
@@ -617,6 +621,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-clean-plugin</artifactId>
+          <version>3.4.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -124,6 +124,40 @@
   </dependencies>
 
   <profiles>
+    <!-- Marks the distribution as complete for ./kaptan. A source that changed after the build started is newer than the marker. -->
+    <profile>
+      <id>launcher</id>
+      <activation>
+        <os>
+          <family>unix</family>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mark-as-built</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>touch</executable>
+                  <arguments>
+                    <argument>-d</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                    <argument>${project.build.directory}/kaptan/built</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The store contract and the conformance tests; absent when tests are skipped. -->
     <profile>
       <id>with-tests</id>
@@ -158,6 +192,33 @@
 
   <build>
     <plugins>
+      <!-- Earlier builds may have left other jars. A running cluster keeps the files that it has opened. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>previous-distribution</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/kaptan</directory>
+                  <includes>
+                    <include>built</include>
+                    <include>lib/*</include>
+                    <include>postgresql/*</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The distribution: all jars in lib/, and the PostgreSQL engine's in postgresql/. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -148,7 +148,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-clean-plugin</artifactId>
-            <version>3.4.1</version>
             <executions>
               <execution>
                 <id>previous-runtime</id>
@@ -170,7 +169,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <executable>${jdk.bin}jlink</executable>
                   <arguments>
                     <argument>-J-XX:TieredStopAtLevel=1</argument>
                     <argument>--add-modules=java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs</argument>

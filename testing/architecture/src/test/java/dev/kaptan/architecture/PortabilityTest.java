@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Keeps the CLI usable on macOS: whatever needs Linux is behind {@code Platform} (ADR 49). */
+/** Keeps the CLI and the build usable on other hosts. */
 class PortabilityTest {
 
     private static final Path CLI = SourceTree.ROOT.resolve("cli/src/main/java/dev/kaptan/cli");
@@ -20,6 +20,7 @@ class PortabilityTest {
                     "\"/(proc|sys|run|etc)[/\"]|\"(setsid|systemctl|nsenter|unshare|flock|u?mount|ip|nft)\"|import"
                         + " java\\.lang\\.foreign\\.");
 
+    /** Whatever needs Linux is behind {@code Platform} (ADR 49). */
     @Test
     void onlyThePlatformPackageUsesLinuxPathsProgramsOrSystemCalls() throws IOException {
         var packages = new TreeSet<String>();
@@ -29,5 +30,23 @@ class PortabilityTest {
             }
         }
         assertThat(packages).containsExactly("platform");
+    }
+
+    /** The JDK on the PATH may be older than the one that builds. */
+    @Test
+    void theBuildStartsNoJdkProgramFromThePath() throws IOException {
+        var executable = Pattern.compile("<executable>(.*)</executable>");
+        var programs = new TreeSet<String>();
+        try (var files = Files.find(SourceTree.ROOT, 4, (file, _) -> file.endsWith("pom.xml"))) {
+            for (var pom : files.toList()) {
+                executable
+                        .matcher(Files.readString(pom))
+                        .results()
+                        .forEach(match -> programs.add(match.group(1)));
+            }
+        }
+        assertThat(programs)
+                .filteredOn(program -> !program.startsWith("${jdk.bin}"))
+                .containsExactly("touch");
     }
 }

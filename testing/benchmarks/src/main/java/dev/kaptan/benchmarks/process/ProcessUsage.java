@@ -46,7 +46,8 @@ public record ProcessUsage(long pid) {
 
     /** Returns a JVM's live heap size, using a class histogram, which triggers a full GC. */
     public long liveHeapBytes() throws IOException, InterruptedException {
-        String histogram = LocalCommandRunner.run("jcmd", Long.toString(pid), "GC.class_histogram");
+        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        String histogram = LocalCommandRunner.run(jcmd, Long.toString(pid), "GC.class_histogram");
         String total = histogram.substring(histogram.lastIndexOf("Total")).strip();
         return Long.parseLong(total.split("\\s+")[2]);
     }
