@@ -1,5 +1,6 @@
 package dev.kaptan.controller.revisions;
 
+import dev.kaptan.api.model.json.GoJson;
 import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,13 +77,17 @@ public final class ControllerRevisions {
 
     /**
      * Builds a revision for the template. Its data is the strategic merge patch that {@code kubectl
-     * rollout undo} sends to restore the template.
+     * rollout undo} sends to restore the template. Clients compare it byte for byte with Go's
+     * encoding of that patch, whose keys are sorted.
      */
     ControllerRevision build(
             HasMetadata owner, PodTemplateSpec template, long number, int collisions) {
         var hash = PodTemplateHash.of(template, collisions == 0 ? null : collisions);
-        var patch = new LinkedHashMap<Object, Object>(json.convertValue(template, Map.class));
-        patch.put("$patch", "replace");
+        var patch = json.convertValue(template, ObjectNode.class).put("$patch", "replace");
+        // The one list of a template that may be empty, and that Go then does not omit.
+        patch.findValues("projected").stream()
+                .filter(volume -> volume.isObject() && !volume.has("sources"))
+                .forEach(volume -> ((ObjectNode) volume).putNull("sources"));
         var labels = template.getMetadata() == null ? null : template.getMetadata().getLabels();
         var annotations = owner.getMetadata().getAnnotations();
         return new ControllerRevisionBuilder()
@@ -94,7 +100,7 @@ public final class ControllerRevisions {
                 .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .endMetadata()
                 .withRevision(number)
-                .withData(Map.of("spec", Map.of("template", patch)))
+                .withData(Map.of("spec", Map.of("template", GoJson.sorted(patch))))
                 .build();
     }
 

@@ -20,15 +20,20 @@ public final class GoJson {
 
     /** Returns compact JSON in the original field order, with HTML-sensitive characters escaped. */
     public static String escaped(JsonNode tree) {
-        return tree.toString()
-                .replace("<", "\\u003c")
+        return escaped(tree.toString());
+    }
+
+    /** Escapes the HTML-sensitive characters of a JSON text. */
+    public static String escaped(String json) {
+        return json.replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")
                 .replace("\u2028", "\\u2028")
                 .replace("\u2029", "\\u2029");
     }
 
-    private static JsonNode sorted(JsonNode tree) {
+    /** Returns a copy with each object's fields in alphabetical order. */
+    public static JsonNode sorted(JsonNode tree) {
         if (tree.isObject()) {
             ObjectNode sorted = Json.object();
             tree.propertyStream()

@@ -1,7 +1,9 @@
 package dev.kaptan.api.engine.storage.object;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.json.GoJson;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
@@ -22,7 +24,7 @@ public final class StoredJsonCodec {
 
     /** Returns the JSON to store, without modifying {@code object}. */
     public static byte[] toStore(ObjectNode object) {
-        return Json.bytes(ordered(object));
+        return escapedIfCompared(object, Json.bytes(ordered(object)));
     }
 
     /**
@@ -33,10 +35,20 @@ public final class StoredJsonCodec {
      */
     public static byte[] clientObjectToStore(ObjectNode object) {
         try {
-            return Json.embeddableBytes(ordered(object));
+            return escapedIfCompared(object, Json.embeddableBytes(ordered(object)));
         } catch (MalformedBodyException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Escapes a ControllerRevision as Go does, because kubectl and kube-controller-manager compare
+     * its data byte for byte. Other objects would only grow.
+     */
+    private static byte[] escapedIfCompared(ObjectNode object, byte[] json) {
+        return Json.text(object, "kind").equals("ControllerRevision")
+                ? GoJson.escaped(new String(json, UTF_8)).getBytes(UTF_8)
+                : json;
     }
 
     private static ObjectNode ordered(ObjectNode object) {
