@@ -2,8 +2,8 @@
 #
 #   docker compose up --build -d --wait
 #   docker compose logs ready            # the addresses of the web UI and Swagger UI, and a link that signs you in
-#   docker compose run --rm -T kubeconfig > kubeconfig
-#   KUBECONFIG=kubeconfig kubectl get nodes
+#   (umask 077 && docker compose run --rm -T kubeconfig > ~/kaptan.kubeconfig)
+#   KUBECONFIG=~/kaptan.kubeconfig kubectl get nodes
 name: kaptan
 
 x-build: &build

@@ -16,7 +16,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "kubeconfig",
         description = "Print the admin kubeconfig, or add it to your own.",
-        footer = {"  kaptan kubeconfig --merge", "  kaptan kubeconfig > admin.conf"})
+        footer = {
+            "  kaptan kubeconfig --merge",
+            "  (umask 077 && kaptan kubeconfig > ~/kaptan.kubeconfig)"
+        })
 final class KubeconfigCommand implements Callable<Integer> {
 
     @Option(

@@ -26,6 +26,7 @@ class DocumentsTest {
     private static final Pattern TEST_NAME =
             Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
+    private static final Pattern SAVED_KUBECONFIG = Pattern.compile("(.*kubeconfig.* > .*)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
@@ -68,6 +69,17 @@ class DocumentsTest {
                             .toList();
             assertThat(missing).as("tests that " + document + " names").isEmpty();
         }
+    }
+
+    @Test
+    void aDocumentedCommandSavesAKubeconfigOnlyInAPrivateFile() throws IOException {
+        var pages = new HashSet<>(documents());
+        pages.add(SourceTree.ROOT.resolve("docker-compose.yml"));
+        pages.add(SourceTree.ROOT.resolve("helm/kaptan/templates/NOTES.txt"));
+
+        assertThat(pages.stream().flatMap(page -> find(SAVED_KUBECONFIG, page).stream()))
+                .isNotEmpty()
+                .allMatch(command -> command.contains("umask 077") && command.contains("> ~/"));
     }
 
     @ParameterizedTest
