@@ -10,10 +10,7 @@ final class WorkstationEvictionThresholds {
     static final String EVICTION_HARD =
             "memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi";
 
-    /**
-     * Disables threshold-based image garbage collection; unused images are deleted only under disk
-     * pressure.
-     */
+    /** Removes unused images when 3 GiB of disk are left, rather than 15%. */
     static final int IMAGE_GC_HIGH_THRESHOLD_PERCENT = 100;
 
     private WorkstationEvictionThresholds() {}

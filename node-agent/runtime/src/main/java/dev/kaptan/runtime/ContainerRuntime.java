@@ -69,6 +69,7 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Returns the container's current state, or null if there is no container with that ID. */
     @Nullable Container container(String containerId);
 
+    /** Returns the engine's images, including those that have lost their tags to newer ones. */
     List<Image> images();
 
     /** Returns the image for a reference, or null if it is not on this node. */

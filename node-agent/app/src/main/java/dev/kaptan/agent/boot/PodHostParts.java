@@ -57,7 +57,7 @@ final class PodHostParts {
         directories = podDirectories(data);
         resources = resourceFields(properties.nodesOnEngine());
 
-        pulledImages = new PulledImageTracker(data.resolve("pulled-images"));
+        pulledImages = new PulledImageTracker(data, properties.engineDir() != null);
         var images =
                 new ImagePuller(
                         base.runtime,

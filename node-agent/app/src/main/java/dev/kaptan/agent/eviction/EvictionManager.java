@@ -26,7 +26,9 @@ import java.util.function.Supplier;
 /** Checks the node for resource pressure and evicts at most one Pod per sync. */
 public final class EvictionManager {
     private static final Logger LOG = LoggerFactory.getLogger(EvictionManager.class);
-    private static final Duration IMAGE_GC_INTERVAL = Duration.ofMinutes(5);
+
+    /** The kubelet waits five minutes, in which a few local builds can fill a disk. */
+    private static final Duration IMAGE_GC_INTERVAL = Duration.ofMinutes(1);
 
     /** The kubelet's grace period for an immediate eviction. */
     static final Duration HARD_EVICTION_GRACE = Duration.ofSeconds(1);
@@ -86,7 +88,7 @@ public final class EvictionManager {
         var now = clock.instant();
         if (!now.isBefore(lastImageGc.plus(IMAGE_GC_INTERVAL))) {
             lastImageGc = now;
-            images.garbageCollect();
+            images.garbageCollect(thresholds);
         }
         var found =
                 thresholds.isEmpty()

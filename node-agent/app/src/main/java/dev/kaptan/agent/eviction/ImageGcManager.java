@@ -2,10 +2,13 @@ package dev.kaptan.agent.eviction;
 
 import dev.kaptan.agent.image.ImageGarbageCollector;
 
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Frees space on the image file system, like the kubelet's image garbage collection. */
 public final class ImageGcManager {
+    private static final int HEADROOM_FACTOR = 3;
+
     private final ImageGarbageCollector images;
     private final SignalObserver observer;
     private final int highPercent;
@@ -13,7 +16,8 @@ public final class ImageGcManager {
     private final BiConsumer<String, String> events;
 
     /**
-     * @param highPercent disk usage at which unused images are removed; 100 to disable
+     * @param highPercent disk usage at which unused images are removed; 100 to remove them only
+     *     shortly before an eviction
      * @param lowPercent disk usage down to which they are removed
      * @param events receives the reason and message of node warnings
      */
@@ -30,13 +34,22 @@ public final class ImageGcManager {
         this.events = events;
     }
 
-    /** Records which images are in use, and removes others if the disk is too full. */
-    void garbageCollect() {
+    /**
+     * Records which images are in use, and removes others if the disk is too full.
+     *
+     * @param thresholds without a high threshold of its own, collection keeps a multiple of the
+     *     eviction threshold free, because a node under disk pressure accepts no Pods for minutes
+     */
+    void garbageCollect(List<EvictionThreshold> thresholds) {
         images.detectImages();
+        var observation = observer.imageFs();
         if (highPercent >= 100) {
+            long missing = headroom(thresholds, observation.capacity()) - observation.available();
+            if (missing > 0) {
+                images.free(missing);
+            }
             return;
         }
-        var observation = observer.imageFs();
         long used = 100 - observation.available() * 100 / Math.max(1, observation.capacity());
         if (used < highPercent) {
             return;
@@ -55,6 +68,14 @@ public final class ImageGcManager {
                                     EvictionMessages.humanReadable(observation.capacity()),
                                     freed));
         }
+    }
+
+    private static long headroom(List<EvictionThreshold> thresholds, long capacity) {
+        return thresholds.stream()
+                .filter(threshold -> threshold.signal() == EvictionSignal.IMAGE_DISK)
+                .mapToLong(threshold -> HEADROOM_FACTOR * threshold.minAvailable().of(capacity))
+                .max()
+                .orElse(0);
     }
 
     /** Removes all unused images that may be removed. Returns whether any space was freed. */

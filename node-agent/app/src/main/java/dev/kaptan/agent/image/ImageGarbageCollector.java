@@ -17,12 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/**
- * Removes unused images, least recently used first. Removes only images that this agent pulled,
- * because the container engine may also hold the user's own images.
- */
+/** Removes the unused images that {@link PulledImageTracker} allows, least recently used first. */
 public final class ImageGarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ImageGarbageCollector.class);
 
@@ -73,7 +69,10 @@ public final class ImageGarbageCollector {
                             ? new ImageRecord(before.firstDetected(), now)
                             : before);
         }
-        records.keySet().retainAll(images.stream().map(Image::id).collect(Collectors.toSet()));
+        var gone = new HashSet<>(records.keySet());
+        images.forEach(image -> gone.remove(image.id()));
+        records.keySet().removeAll(gone);
+        gone.forEach(pulled::recordRemoval); // if such an image returns, it is the user's
     }
 
     /**
@@ -100,7 +99,7 @@ public final class ImageGarbageCollector {
         var latest = clock.instant().minus(minimumAge);
         return images.stream()
                 .filter(image -> !inUse.contains(image.id()))
-                .filter(image -> pulled.isOwnedByAgent(image.id(), image.tags()))
+                .filter(pulled::isCollectable)
                 .filter(image -> !recordOf(image).firstDetected().isAfter(latest))
                 .sorted(
                         Comparator.comparing((Image image) -> recordOf(image).lastUsed())

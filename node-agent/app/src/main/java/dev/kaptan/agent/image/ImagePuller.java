@@ -69,6 +69,7 @@ public final class ImagePuller {
         var note = policy.equals("Always") ? "" : syncLocalImage(name, events);
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
+            pulled.recordUse(name, present);
             events.accept(
                     "Pulled",
                     "Container image \"%s\" already present on machine".formatted(name.text()));

@@ -1,6 +1,8 @@
 package dev.kaptan.agent.image;
 
 import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.adapter.ImageReference;
+import dev.kaptan.runtime.builtin.BuiltInImage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +20,32 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
- * Persistently tracks the images that this agent pulled to the host. All other images belong to the
- * user: they were already present, or were built or loaded by hand.
+ * Decides which images the agent may remove (ADR 30). On the embedded engine, those are all but the
+ * built-in ones. Any other engine also holds the user's images, so the agent records the images
+ * that it pulled, and the local builds that its Pods ran before they ran another one of that
+ * repository.
  */
 public final class PulledImageTracker {
+    /** The prefix of a key that names a repository. Its values are an image's ID and tags. */
+    private static final String LAST_RUN = "last-run/";
+
+    private static final Pattern ID = Pattern.compile("sha256:\\p{XDigit}{64}");
+
     private final Path file;
+    private final boolean embeddedEngine;
+
+    /** The tags of the removable images by their ID, and the {@link #LAST_RUN} entries. */
     private final Map<String, Set<String>> references;
 
     /**
-     * @param file the file that stores the list of pulled images
+     * @param nodeDirectory the directory that stores the record
      */
-    public PulledImageTracker(Path file) {
-        this.file = file;
+    public PulledImageTracker(Path nodeDirectory, boolean embeddedEngine) {
+        this.file = nodeDirectory.resolve("pulled-images");
+        this.embeddedEngine = embeddedEngine;
         this.references = read(file);
     }
 
@@ -71,10 +85,30 @@ public final class PulledImageTracker {
         }
     }
 
-    /** Returns whether the agent pulled the image and nobody else has tagged it since. */
-    synchronized boolean isOwnedByAgent(String id, List<String> tags) {
-        var known = references.get(id);
-        return known != null && known.containsAll(tags);
+    /** Records that a Pod runs an image that was on the host already. */
+    synchronized void recordUse(ImageName name, Image image) {
+        var key = LAST_RUN + name.repository();
+        var previous = references.getOrDefault(key, Set.of());
+        if (embeddedEngine || previous.contains(image.id()) || references.containsKey(image.id())) {
+            return;
+        }
+        previous.stream()
+                .filter(each -> ID.matcher(each).matches())
+                .forEach(id -> references.put(id, previous));
+        var tag = ImageReference.withTag(ImageReference.familiar(name.text()));
+        references.put(key, new TreeSet<>(List.of(image.id(), tag)));
+        write();
+    }
+
+    /**
+     * Returns whether the image may be removed once it is unused. A tag of the user's prevents it.
+     */
+    public synchronized boolean isCollectable(Image image) {
+        if (embeddedEngine) {
+            return image.tags().stream().allMatch(tag -> BuiltInImage.of(tag).isEmpty());
+        }
+        var known = references.get(image.id());
+        return known != null && known.containsAll(image.tags());
     }
 
     synchronized void recordRemoval(String id) {

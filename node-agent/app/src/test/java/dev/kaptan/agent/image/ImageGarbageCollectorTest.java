@@ -40,6 +40,7 @@ class ImageGarbageCollectorTest {
                             Clock.fixed(START, ZoneOffset.UTC),
                             spec -> SimulatedBehavior.runsForever())
                     .withImage("users:1");
+    private boolean embeddedEngine;
     private Instant now = START;
     private Set<String> volumes = Set.of();
     private PulledImageTracker pulled;
@@ -47,13 +48,33 @@ class ImageGarbageCollectorTest {
 
     @BeforeEach
     void restart() {
-        pulled = new PulledImageTracker(directory.resolve("agent/pulled-images"));
+        pulled = new PulledImageTracker(directory.resolve("agent"), embeddedEngine);
         collector =
                 new ImageGarbageCollector(
                         runtime, pulled, Duration.ofMinutes(2), () -> volumes, () -> now);
     }
 
     private Image pull(String reference) {
+        return ensure(reference, "Always");
+    }
+
+    private Image useBuild(String reference) {
+        runtime.withImage(reference);
+        return ensure(reference, "IfNotPresent");
+    }
+
+    private void collect() {
+        restart();
+        collector.detectImages();
+        now = now.plus(Duration.ofMinutes(2));
+        collector.free(Long.MAX_VALUE);
+    }
+
+    private static Image withTags(Image image, String... tags) {
+        return new Image(image.id(), List.of(tags), List.of(), 0, null, null);
+    }
+
+    private Image ensure(String reference, String pullPolicy) {
         var puller =
                 new ImagePuller(
                         runtime,
@@ -64,7 +85,7 @@ class ImageGarbageCollectorTest {
                         () -> now);
         var container = TestPods.container("app");
         container.setImage(reference);
-        container.setImagePullPolicy("Always");
+        container.setImagePullPolicy(pullPolicy);
         var pod = TestPods.pod("Always", container);
         return puller.ensure(
                 pod, PodContainer.mainContainers(pod).getFirst(), (reason, message) -> {});
@@ -139,7 +160,43 @@ class ImageGarbageCollectorTest {
     @Test
     void keepsAnImageThatWasRetagged() {
         var image = pull("shared:1");
-        assertThat(pulled.isOwnedByAgent(image.id(), List.of("shared:1"))).isTrue();
-        assertThat(pulled.isOwnedByAgent(image.id(), List.of("shared:1", "mine:latest"))).isFalse();
+        assertThat(pulled.isCollectable(image)).isTrue();
+        assertThat(pulled.isCollectable(withTags(image, "shared:1", "mine:latest"))).isFalse();
+    }
+
+    @Test
+    void removesTheBuildsThatPodsRanBeforeANewerOne() {
+        runtime.withImage("app:never-ran");
+        List.of("app:1", "app:2", "other:1", "app:3", "app:3").forEach(this::useBuild);
+        collect();
+        assertThat(remainingTags()).containsExactly("app:3", "app:never-ran", "other:1", "users:1");
+    }
+
+    @Test
+    void aReplacedBuildMayLoseItsTagButNotGainOne() {
+        var first = useBuild("app:1");
+        useBuild("app:2");
+        assertThat(pulled.isCollectable(withTags(first))).isTrue();
+        assertThat(pulled.isCollectable(withTags(first, "app:1", "app:release"))).isFalse();
+    }
+
+    @Test
+    void removesLoadedImagesFromTheEmbeddedEngineButNoBuiltInOne() {
+        embeddedEngine = true;
+        runtime.withImage("loaded:1").withImage("kaptan.dev/hello:1");
+        run(useBuild("used:1"));
+        collect();
+        assertThat(remainingTags()).containsExactly("kaptan.dev/hello:1", "used:1");
+    }
+
+    @Test
+    void anImageThatTheUserRemovesAndAddsAgainIsTheUsers() {
+        var image = pull("shared:1");
+        collector.detectImages();
+        runtime.removeImage(image.id());
+        collector.detectImages();
+        runtime.withImage("shared:1");
+        collect();
+        assertThat(remainingTags()).contains("shared:1");
     }
 }

@@ -53,7 +53,7 @@ class ImageVolumeStoreTest {
                 new ImagePuller(
                         runtime,
                         new EmptyConfigSource(),
-                        new PulledImageTracker(directory.resolve("pulled-images")),
+                        new PulledImageTracker(directory, false),
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
                         LocalImageSource.NONE,
                         InstantSource.system());

@@ -100,7 +100,7 @@ class VolumeManagerTest {
         var runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
-        var pulled = new PulledImageTracker(data.resolve("pulled-images"));
+        var pulled = new PulledImageTracker(data, false);
         return new ImageVolumeStore(
                 runtime,
                 new ImagePuller(

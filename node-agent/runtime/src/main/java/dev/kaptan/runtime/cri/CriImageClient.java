@@ -55,7 +55,6 @@ final class CriImageClient {
         return ImageSpec.newBuilder().setImage(reference).build();
     }
 
-    /** Lists the images that have a tag or a digest. */
     List<Image> list() {
         var request = ListImagesRequest.getDefaultInstance();
         return criClient
@@ -63,7 +62,6 @@ final class CriImageClient {
                 .getImagesList()
                 .stream()
                 .map(found -> read(found, null, null))
-                .filter(image -> !image.tags().isEmpty() || !image.digests().isEmpty())
                 .toList();
     }
 

@@ -36,15 +36,12 @@ final class DockerImageClient {
         this.loader = new BuiltInImageLoader(engine);
     }
 
-    /** Lists the images, except the pause image and those with neither a tag nor a digest. */
     List<Image> list() {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
                 () ->
                         engine.commands().listImagesCmd().exec().stream()
                                 .map(DockerImageClient::read)
-                                .filter(image ->
-                                        !image.tags().isEmpty() || !image.digests().isEmpty())
                                 .toList());
     }
 

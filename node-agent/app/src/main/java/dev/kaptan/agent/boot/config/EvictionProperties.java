@@ -20,7 +20,7 @@ import java.time.Duration;
  * @param evictionPressureTransitionPeriod how long the Node keeps reporting pressure after it has
  *     ended
  * @param imageGcHighThresholdPercent usage of the image file system at which unused images are
- *     removed; 100 to remove them only to avoid evictions
+ *     removed; 100 to remove them below three times the eviction threshold
  * @param imageGcLowThresholdPercent usage down to which images are removed
  * @param imageMinimumGcAge minimum age of an unused image before it is removed
  */
