@@ -50,7 +50,10 @@ class RevisionEncodingTest {
             // The third template is the first again, so its revision is updated.
             int revision = 0;
             for (var image : new String[] {"one", "two", "one"}) {
-                cluster.apply(SET.formatted(kind, image));
+                cluster.client
+                        .resource(SET.formatted(kind, image))
+                        .inNamespace("default")
+                        .serverSideApply();
                 var number = "\"revision\":" + ++revision;
                 var listed =
                         cluster.eventually(
