@@ -120,7 +120,7 @@ final class FileChecks {
                         "4.2.10",
                         "certificates are valid for another month",
                         Result.WARN,
-                        "run kaptan down and kaptan up to renew %s",
+                        "run kaptan restart to renew %s",
                         checkInput ->
                                 matching(
                                         pki(checkInput),

@@ -116,7 +116,7 @@ final class AutostartCommand implements Callable<Integer> {
                                 .install(
                                         new BootService.Spec(
                                                 command(cluster, start),
-                                                command(cluster, "down"),
+                                                command(cluster, "down", DownCommand.KEEP_PODS),
                                                 layout.supervisorPid(),
                                                 layout.bootEnvironment(),
                                                 environment)));
@@ -130,12 +130,11 @@ final class AutostartCommand implements Callable<Integer> {
         return warnings;
     }
 
-    private static List<String> command(ClusterHandle cluster, String name) {
-        return List.of(
-                cluster.installation().script().toString(),
-                name,
-                "--data-dir",
-                cluster.directory().toString());
+    private static List<String> command(ClusterHandle cluster, String... arguments) {
+        var command = new ArrayList<>(List.of(cluster.installation().script().toString()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--data-dir", cluster.directory().toString()));
+        return command;
     }
 
     private static Set<String> replaceableByOthers(ClusterHandle cluster) throws IOException {

@@ -37,6 +37,7 @@ record ContainerCommandForwarder(ParseResult parsed) {
                     "doctor",
                     "down",
                     "engine",
+                    "image",
                     "load",
                     "logs",
                     "pause",
@@ -84,7 +85,10 @@ record ContainerCommandForwarder(ParseResult parsed) {
         }
         try (var container = new ContainerCluster(cluster, engine)) {
             return OptionalInt.of(
-                    command.equals("down") ? container.down() : run(command, container));
+                    command.equals("down")
+                            ? container.down(
+                                    parsed.subcommand().hasMatchedOption(DownCommand.KEEP_PODS))
+                            : run(command, container));
         }
     }
 

@@ -1,39 +1,107 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
+import dev.kaptan.cli.datadir.DataDirectory;
+import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.cli.engine.StoppedNodeCleaner;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.service.concurrent.Futures;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Stops a cluster and keeps its data and containers. */
+/** Stops a cluster and its Pods, and keeps its data. */
 @Command(
         name = "down",
         description = {
-            "Stop a cluster and keep its data.",
-            "Its containers keep running, and the next start adopts them."
+            "Stop a cluster and its Pods, and keep its data.",
+            "Containers have 10 seconds to exit. The next start restarts them, as after a reboot."
         },
         footer = {"  kaptan down", "  kaptan down --name staging"})
 final class DownCommand implements Callable<Integer> {
 
+    static final String KEEP_PODS = "--keep-pods";
+
+    /** As for {@code docker stop}. */
+    static final Duration GRACE = Duration.ofSeconds(10);
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
+
+    @Option(
+            names = KEEP_PODS,
+            description =
+                    "Leave the Pods running for the next start. Their logs are not rotated until"
+                            + " then")
+    private boolean keepPods;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
         boolean stopped = new ClusterStopper(cluster).stop(System.out::println);
-        System.out.println(stopped ? stoppedMessage(cluster) : "Kaptan is not running.");
+        if (!keepPods) {
+            stopPods(cluster); // also those of a cluster that has crashed
+        }
+        if (!stopped) {
+            System.out.println("Kaptan is not running.");
+        } else if (keepPods && !cluster.isSimulated()) {
+            System.out.printf(
+                    "Kaptan has stopped. Its Pods keep running: %s stops them.%n",
+                    cluster.command("down"));
+        } else {
+            System.out.println("Kaptan has stopped.");
+        }
         return 0;
     }
 
-    private static String stoppedMessage(ClusterHandle cluster) {
-        return cluster.isSimulated()
-                ? "Kaptan has stopped."
-                : "Kaptan has stopped. Its containers keep running until the next start adopts them; %s removes them."
-                        .formatted(cluster.command("reset"));
+    /**
+     * Stops what a stopped cluster has left running: its Pods and its embedded engine. Removes its
+     * packet rules, which would keep its ports.
+     *
+     * @throws IOException if a Pod may still be running; the rules that isolate it then remain
+     */
+    static void stopPods(ClusterHandle cluster) throws IOException, InterruptedException {
+        if (!cluster.exists() || cluster.isSimulated()) {
+            return;
+        }
+        try (var _ = DataDirectory.open(cluster.directory())) {
+            var engine = EngineSelector.forRemoval(cluster.directory(), null);
+            try {
+                if (engine.mayBeRunning()) {
+                    Futures.forEachConcurrently(
+                            StoppedNodeCleaner.allIn(cluster.directory()),
+                            node -> stopPods(node, engine));
+                }
+            } catch (ContainerRuntimeException e) {
+                if (engine instanceof NodeEngine.Docker) {
+                    throw new IOException(
+                            "the cluster has stopped, but not its Pods: " + e.getMessage(), e);
+                }
+                System.err.println("kaptan: killing the containers: " + e.getMessage());
+            }
+            if (engine instanceof NodeEngine.Embedded embedded) {
+                EmbeddedEngine.shutDown(embedded.directory());
+            }
+            new LeftoverServiceRulesCleaner(cluster.directory(), List.of()).remove(engine);
+        }
+    }
+
+    private static void stopPods(StoppedNodeCleaner node, NodeEngine engine) {
+        try {
+            node.stopPods(engine, GRACE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

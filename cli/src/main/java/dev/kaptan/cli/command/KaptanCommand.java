@@ -36,6 +36,7 @@ public final class KaptanCommand implements Runnable {
             List.of(
                     UpCommand.class,
                     DownCommand.class,
+                    RestartCommand.class,
                     StatusCommand.class,
                     ListCommand.class,
                     ResetCommand.class,
@@ -48,6 +49,7 @@ public final class KaptanCommand implements Runnable {
                     PauseCommand.class,
                     ResumeCommand.class,
                     LoadImageCommand.class,
+                    ImageCommand.class,
                     BuildImageCommand.class,
                     SnapshotCommand.class,
                     BackupCommand.class,

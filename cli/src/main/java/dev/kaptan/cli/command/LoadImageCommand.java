@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
 import dev.kaptan.cli.lifecycle.CtrCommandLineBuilder;
 import dev.kaptan.cli.platform.ExternalPrograms;
@@ -31,15 +32,8 @@ final class LoadImageCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var cluster = selector.cluster();
-        if (!cluster.isJoinedNode()) {
-            cluster.require(cluster.layout().kubeconfig());
-        }
         var ctr = new CtrCommandLineBuilder(cluster.layout());
-        if (cluster.isSimulated()) {
-            throw new IllegalArgumentException(
-                    "the containers of this cluster are simulated: they need no images");
-        }
-        if (!ctr.isInstalled()) {
+        if (ImageCommand.runningEngine(cluster) instanceof NodeEngine.Docker) {
             throw new IllegalArgumentException(
                     "the Pods of this cluster use the images of your Docker engine: add images with"
                             + " docker load");

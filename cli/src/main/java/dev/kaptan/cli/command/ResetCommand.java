@@ -124,12 +124,7 @@ public final class ResetCommand implements Callable<Integer> {
 
     private void removeFromHost(Path dataDirectory) throws IOException, InterruptedException {
         var chosen = EngineSelector.forRemoval(dataDirectory, engine);
-        var nodes =
-                DataDirectoryLayout.children(
-                                new DataDirectoryLayout(dataDirectory).nodeDirectories())
-                        .stream()
-                        .map(node -> new StoppedNodeCleaner(dataDirectory, node))
-                        .toList();
+        var nodes = StoppedNodeCleaner.allIn(dataDirectory);
         if (chosen instanceof NodeEngine.Docker) { // an embedded engine is removed as a whole
             StoppedNodeCleaner.removeFrom(chosen, nodes);
         }

@@ -8,6 +8,8 @@ import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
 import dev.kaptan.cli.lifecycle.ClusterProcessRole;
 import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.supervisor.SupervisorClient;
 
 import picocli.CommandLine.Mixin;
@@ -16,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,9 +74,26 @@ final class StartOptions {
             throws IOException, InterruptedException {
         var launcher = new ClusterLauncher(cluster(), System.out);
         if (foreground) {
-            return launcher.runInForeground(role, flags());
+            return runInForeground(launcher, role);
         }
         System.out.println(nextSteps.apply(launcher.start(role, flags())));
         return 0;
+    }
+
+    /** A signal stops the Pods too, as {@code down} does. */
+    private int runInForeground(ClusterLauncher launcher, ClusterProcessRole role)
+            throws IOException, InterruptedException {
+        var stop = new StopSignal();
+        stop.extendTimeout(ClusterStopper.TIMEOUT.plus(DownCommand.GRACE));
+        stop.installShutdownHook();
+        try {
+            int code = launcher.runInForeground(role, flags());
+            if (stop.await(Duration.ZERO)) {
+                DownCommand.stopPods(cluster());
+            }
+            return code;
+        } finally {
+            stop.markStopped();
+        }
     }
 }

@@ -38,7 +38,15 @@ import java.util.concurrent.Callable;
         modelTransformer = ConfigFlags.class)
 final class UpCommand implements Callable<Integer> {
 
-    @Mixin private StartOptions options = new StartOptions();
+    @Mixin private StartOptions options;
+
+    UpCommand() {
+        this(new StartOptions());
+    }
+
+    UpCommand(StartOptions options) {
+        this.options = options;
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -80,7 +88,7 @@ final class UpCommand implements Callable<Integer> {
                 stop.installShutdownHook();
                 try {
                     stop.await();
-                    return container.down();
+                    return container.down(false);
                 } finally {
                     stop.markStopped();
                 }
@@ -103,8 +111,8 @@ final class UpCommand implements Callable<Integer> {
         if (settings.containsKey(ClusterSetting.MANIFESTS)
                 || settings.containsKey(ClusterSetting.POD_NETWORK)) {
             throw new IllegalArgumentException(
-                    "Kaptan is already running, and reads --manifests and --pod-network only when it starts: run %s first"
-                            .formatted(cluster.command("down")));
+                    "Kaptan is already running, and reads --manifests and --pod-network only when it starts: pass them to %s"
+                            .formatted(cluster.command("restart")));
         }
         switch (state.phase()) {
             case PAUSED -> ResumeCommand.resume(cluster);
@@ -122,7 +130,9 @@ final class UpCommand implements Callable<Integer> {
             System.out.println(
                     "It keeps the options in "
                             + cluster.layout().config()
-                            + ": to change them, stop it first.");
+                            + ": to change them, pass them to "
+                            + cluster.command("restart")
+                            + ".");
         }
     }
 

@@ -262,14 +262,14 @@ public final class ContainerCluster implements AutoCloseable {
         }
     }
 
-    /** Stops the cluster. Its container and its Pods keep running. Returns the exit code. */
-    public int down() throws IOException, InterruptedException {
+    /** Stops the cluster, and returns the exit code. Its container keeps running. */
+    public int down(boolean keepPods) throws IOException, InterruptedException {
         if (!container.isRunning()) {
             System.out.println("Kaptan is not running.");
             return 0;
         }
         removeMarker();
-        return run(List.of("down"));
+        return run(keepPods ? List.of("down", "--keep-pods") : List.of("down"));
     }
 
     /** Runs a command of the CLI in the container, prints its output and returns its exit code. */

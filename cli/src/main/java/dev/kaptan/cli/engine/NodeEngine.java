@@ -2,6 +2,13 @@ package dev.kaptan.cli.engine;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.cri.CriRuntime;
+import dev.kaptan.runtime.docker.DockerRuntime;
+import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 
@@ -14,6 +21,41 @@ public sealed interface NodeEngine {
     /** Returns the range from which Nodes get their Pod CIDRs. */
     default Ipv4Cidr nodeRanges() {
         return podRange();
+    }
+
+    /**
+     * Connects to the engine as one of its nodes; returns null for simulated nodes.
+     *
+     * @param nodeDirectory the node's directory, which has the node's name
+     */
+    default @Nullable ContainerRuntime connect(Path nodeDirectory) {
+        var node = nodeDirectory.getFileName().toString();
+        return switch (this) {
+            case Simulated _ -> null;
+            case Docker docker ->
+                    DockerRuntime.of(
+                            DockerSettings.of(
+                                    node,
+                                    docker.host(),
+                                    StoppedNodeCleaner.NETWORK,
+                                    podRange().toString()));
+            case Embedded embedded ->
+                    CriRuntime.connect(
+                            EmbeddedEngine.client(
+                                    embedded.directory(),
+                                    node,
+                                    nodeDirectory.resolve("logs"),
+                                    podRange()));
+        };
+    }
+
+    /** Returns false if the engine is on this host and does not accept connections. */
+    default boolean mayBeRunning() {
+        return switch (this) {
+            case Simulated _ -> true;
+            case Docker docker -> !docker.host().startsWith("unix://") || docker.isLocal();
+            case Embedded embedded -> EmbeddedEngine.isRunning(embedded.directory());
+        };
     }
 
     /**

@@ -2,16 +2,12 @@ package dev.kaptan.cli.engine;
 
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.cri.CriRuntime;
-import dev.kaptan.runtime.docker.DockerRuntime;
-import dev.kaptan.runtime.docker.DockerSettings;
-import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.Sandbox;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.service.concurrent.Futures;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 
-/** Removes the containers and files that the Pods of a stopped node left behind. */
+/**
+ * Stops or removes the containers, and removes the files, that the Pods of a stopped node left
+ * behind.
+ */
 public record StoppedNodeCleaner(Path dataDirectory, String node) {
 
     public static final String NETWORK = "kaptan";
@@ -29,6 +28,35 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
 
     private Path directory() {
         return new DataDirectoryLayout(dataDirectory).nodeDirectories().resolve(node);
+    }
+
+    /** Returns one instance for each node that has a directory. */
+    public static List<StoppedNodeCleaner> allIn(Path dataDirectory) throws IOException {
+        return DataDirectoryLayout.children(
+                        new DataDirectoryLayout(dataDirectory).nodeDirectories())
+                .stream()
+                .map(node -> new StoppedNodeCleaner(dataDirectory, node))
+                .toList();
+    }
+
+    /**
+     * Stops the node's Pods as a shutdown of the host would. Their containers remain, with their
+     * logs and exit codes.
+     *
+     * @param grace how long a container may take to exit before it is killed
+     * @throws ContainerRuntimeException if the engine does not stop them all
+     */
+    public void stopPods(NodeEngine engine, Duration grace) throws IOException {
+        var pods = podUids();
+        try (var runtime = pods.isEmpty() ? null : engine.connect(directory())) {
+            if (runtime != null) {
+                Futures.forEachConcurrently(
+                        containersOf(runtime, pods),
+                        each -> runtime.stopContainer(each.id(), grace));
+                Futures.forEachConcurrently(
+                        sandboxesOf(runtime, pods), each -> runtime.stopSandbox(each.id()));
+            }
+        }
     }
 
     /** Removes the containers of several nodes in parallel. */
@@ -53,7 +81,7 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
     }
 
     private void remove(NodeEngine engine, Set<String> pods) {
-        try (var runtime = connect(engine)) {
+        try (var runtime = engine.connect(directory())) {
             if (runtime != null) {
                 removeAll(runtime, pods);
             }
@@ -72,36 +100,31 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         SafeTreeRemover.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
     }
 
-    private @Nullable ContainerRuntime connect(NodeEngine engine) {
-        return switch (engine) {
-            case NodeEngine.Simulated _ -> null;
-            case NodeEngine.Docker docker ->
-                    DockerRuntime.of(
-                            DockerSettings.of(
-                                    node, docker.host(), NETWORK, docker.podRange().toString()));
-            case NodeEngine.Embedded(var place, var range) ->
-                    CriRuntime.connect(
-                            EmbeddedEngine.client(place, node, directory().resolve("logs"), range));
-        };
-    }
-
     /** Removes the Pods in parallel; the runtime limits the concurrent calls. */
     static void removeAll(ContainerRuntime runtime, Set<String> pods) {
         Futures.forEachConcurrently(
-                runtime.containers().stream()
-                        .filter(each -> pods.contains(each.pod().uid()))
-                        .toList(),
+                containersOf(runtime, pods),
                 container -> {
                     runtime.stopContainer(container.id(), GRACE);
                     runtime.removeContainer(container.id());
                 });
         Futures.forEachConcurrently(
-                runtime.sandboxes().stream()
-                        .filter(each -> pods.contains(each.pod().uid()))
-                        .toList(),
+                sandboxesOf(runtime, pods),
                 sandbox -> {
                     runtime.stopSandbox(sandbox.id());
                     runtime.removeSandbox(sandbox.id());
                 });
+    }
+
+    private static List<Container> containersOf(ContainerRuntime runtime, Set<String> pods) {
+        return runtime.containers().stream()
+                .filter(each -> pods.contains(each.pod().uid()))
+                .toList();
+    }
+
+    private static List<Sandbox> sandboxesOf(ContainerRuntime runtime, Set<String> pods) {
+        return runtime.sandboxes().stream()
+                .filter(each -> pods.contains(each.pod().uid()))
+                .toList();
     }
 }

@@ -182,8 +182,8 @@ public record ClusterHandle(Installation installation, Path directory) {
             throw new IOException("Kaptan stopped before it responded: see " + layout().log(), e);
         } catch (SocketException e) {
             throw new IOException(
-                    "the running cluster has no control socket: restart it with %s and %s"
-                            .formatted(command("down"), command("up")),
+                    "the running cluster has no control socket: restart it with "
+                            + command("restart"),
                     e);
         }
     }

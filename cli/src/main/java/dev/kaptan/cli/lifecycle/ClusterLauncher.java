@@ -82,7 +82,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      * Resumes the cluster if it is paused. In a source checkout, also creates the AOT cache; a
      * release creates it after the first start instead.
      */
-    private void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
+    public void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
         new ClusterPauser(cluster).resumeIfPaused();
         if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
             new AotCache(cluster.installation()).create(out::println);

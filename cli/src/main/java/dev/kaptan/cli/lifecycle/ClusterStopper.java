@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /** Stops a cluster and its supervisor. The containers keep running. */
 public record ClusterStopper(ClusterHandle cluster) {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** How long a cluster may take to stop. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PROGRESS_AFTER = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

@@ -64,6 +64,16 @@ public interface BootService {
      */
     void expectExit() throws IOException, InterruptedException;
 
+    /** Returns whether the service manager currently runs the cluster. */
+    default boolean isActive() throws IOException, InterruptedException {
+        return false;
+    }
+
+    /** Restarts an {@linkplain #isActive active} service, and returns once the cluster is ready. */
+    default void restart() throws IOException, InterruptedException {
+        throw new IllegalStateException("the service is not active");
+    }
+
     /** Returns the error for a host without a supported service manager. */
     static IllegalArgumentException unsupported(Spec spec) {
         return new IllegalArgumentException(

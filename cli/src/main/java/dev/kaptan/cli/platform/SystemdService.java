@@ -168,6 +168,20 @@ record SystemdService(
         }
     }
 
+    @Override
+    public boolean isActive() throws IOException, InterruptedException {
+        return installedAt() != null && run("is-active", "-q", unit.getFileName().toString());
+    }
+
+    @Override
+    public void restart() throws IOException, InterruptedException {
+        var name = unit.getFileName().toString();
+        var command = Stream.concat(systemctl.stream(), Stream.of("restart", name)).toList();
+        if (ExternalPrograms.runInteractively(new ProcessBuilder(command)) != 0) {
+            throw new IOException("systemd did not restart " + name);
+        }
+    }
+
     private boolean run(String... arguments) throws InterruptedException {
         return ExternalPrograms.run(
                         Stream.concat(systemctl.stream(), Stream.of(arguments)).toList())

@@ -269,7 +269,11 @@ class LauncherIT {
         assertThat(systemd.setting("ExecStart"))
                 .contains("\"up\" \"--data-dir\"")
                 .endsWith("/50%% of $$a\"");
+        assertThat(systemd.setting("ExecStop")).contains("\"down\" \"--keep-pods\"");
         assertThat(data.resolve("config.yaml")).content().contains("\nnodes: 3\n");
+        launcher(environment, "restart", "--nodes", "2", at[0], at[1]).orThrow();
+        assertThat(systemd.calls()).contains("\nrestart kaptan-");
+        assertThat(data.resolve("config.yaml")).content().contains("\nnodes: 2\n");
         assertThat(systemd.unit()).as("shown to everybody").doesNotContain("word");
         assertThat(systemd.unit()).as("none of its words ran").contains("# kaptan down kills");
         assertThat(data.resolve("autostart"))

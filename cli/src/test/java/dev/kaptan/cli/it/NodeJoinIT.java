@@ -54,8 +54,7 @@ class NodeJoinIT {
                     .contains("GET /");
 
             var before = pods(first, "");
-            second.kaptan("down");
-            second.kaptan("join");
+            second.kaptan("restart");
             awaitReady(first, second, "True");
             assertThat(pods(first, "")).isEqualTo(before);
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.time.Duration;
 
 /** Tests pausing a cluster with real containers, and resuming or stopping it. */
@@ -65,7 +66,7 @@ class PauseIT {
     }
 
     @Test
-    void containersPauseAndResumeUnchanged() {
+    void containersPauseAndResumeUnchanged() throws IOException {
         var before = pod();
         assertThat(before).contains(RUNNING);
 
@@ -95,7 +96,13 @@ class PauseIT {
         assertThat(pod()).as("the same Pod after a kill").isEqualTo(before);
 
         cluster.launcher("pause").orThrow();
-        assertThat(cluster.launcher("down").orThrow()).contains("Kaptan has stopped");
-        assertThat(paused()).as("containers of a stopped cluster keep running").isZero();
+        assertThat(cluster.launcher("down", "--keep-pods").orThrow())
+                .contains("Kaptan has stopped");
+        assertThat(paused()).isZero();
+        assertThat(cluster.containers(true)).hasSize(2);
+
+        cluster.launcher("down").orThrow();
+        assertThat(cluster.containers(true)).isEmpty();
+        assertThat(cluster.containers(false)).as("the exited containers").hasSize(2);
     }
 }

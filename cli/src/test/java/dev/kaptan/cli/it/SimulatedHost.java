@@ -125,10 +125,19 @@ final class SimulatedHost implements AutoCloseable {
 
     /** Runs {@code ./kaptan}, which must succeed, and returns its output. */
     String kaptan(String command, String... more) {
+        return tryKaptan(command, more).orThrow();
+    }
+
+    ExternalCommand.Result tryKaptan(String command, String... more) {
         var args = new ArrayList<>(List.of("./kaptan", command));
         args.addAll(List.of("--data-dir", dataDirectory.toString()));
         args.addAll(List.of(more));
-        return run(args).orThrow();
+        return run(args);
+    }
+
+    /** Starts {@code ./kaptan} in the background. */
+    ExternalCommand.BackgroundProcess startKaptan(String command, String option) {
+        return command(List.of("./kaptan", command, option, "--data-dir=" + dataDirectory)).start();
     }
 
     String kubectl(String... args) {
@@ -174,10 +183,13 @@ final class SimulatedHost implements AutoCloseable {
         return args.toArray(String[]::new);
     }
 
-    private ExternalCommand.Result run(List<String> command) {
+    ExternalCommand.Result run(List<String> command) {
+        return command(command).run(TIMEOUT);
+    }
+
+    private ExternalCommand command(List<String> command) {
         return ExternalCommand.of(inside(command))
-                .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/cli/target/kaptan"))
-                .run(TIMEOUT);
+                .with(Map.of("KAPTAN_DIST", TestCluster.ROOT + "/cli/target/kaptan"));
     }
 
     @Override

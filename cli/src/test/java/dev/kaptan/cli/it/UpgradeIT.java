@@ -109,8 +109,8 @@ class UpgradeIT {
                     "--replicas=2");
             var before = containers(previous);
 
-            assertThat(kaptan(current, "down")).contains("Kaptan has stopped");
-            assertThat(kaptan(current, "up")).contains(":" + ports.api(), "2 of 2 nodes ready");
+            assertThat(kaptan(current, "restart"))
+                    .contains(":" + ports.api(), "2 of 2 nodes ready");
             assertThat(
                             kaptan(
                                     current,

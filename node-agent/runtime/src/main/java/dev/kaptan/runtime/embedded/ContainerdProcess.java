@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The containerd process of an embedded engine. It runs in its own session and keeps running when
@@ -144,6 +145,16 @@ final class ContainerdProcess {
                 awaitExit(process);
             }
         });
+    }
+
+    /** Kills each shim together with its descendants, because containers outlive a killed shim. */
+    void killContainers() {
+        var processes =
+                shims().stream()
+                        .flatMap(shim -> Stream.concat(shim.descendants(), Stream.of(shim)))
+                        .toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
+        processes.forEach(ContainerdProcess::awaitExit);
     }
 
     static boolean awaitExit(ProcessHandle process) {

@@ -238,6 +238,18 @@ public final class EmbeddedEngine {
         process.stop();
     }
 
+    /** Returns whether the engine in this directory is serving. */
+    public static boolean isRunning(Path directory) {
+        return new ContainerdProcess(new EngineDirectoryLayout(directory)).isListening();
+    }
+
+    /** Stops the engine and kills the containers that still run. Keeps its data. Idempotent. */
+    public static void shutDown(Path directory) {
+        var process = new ContainerdProcess(new EngineDirectoryLayout(directory));
+        process.stop();
+        process.killContainers();
+    }
+
     /**
      * Stops the engine and all its containers, and removes everything it created, in its directory
      * and elsewhere on the host. Idempotent.

@@ -44,7 +44,7 @@ record EngineUninstaller(EngineDirectoryLayout files) {
             return;
         }
         new ContainerdProcess(files).stop();
-        killContainers();
+        new ContainerdProcess(files).killContainers();
         removeShimSockets();
         HostMounts.detachBelow(files.state());
         FileTrees.delete(files.state());
@@ -53,17 +53,6 @@ record EngineUninstaller(EngineDirectoryLayout files) {
         removeCgroups();
         PodCidrAllocator.ofHost().release(files);
         FileTrees.delete(files.directory());
-    }
-
-    /** Kills each shim together with its descendants, because containers outlive a killed shim. */
-    private void killContainers() {
-        var processes =
-                new ContainerdProcess(files)
-                        .shims().stream()
-                                .flatMap(shim -> Stream.concat(shim.descendants(), Stream.of(shim)))
-                                .toList();
-        processes.forEach(ProcessHandle::destroyForcibly);
-        processes.forEach(ContainerdProcess::awaitExit);
     }
 
     /**

@@ -34,7 +34,7 @@ public final class StartupBenchmark implements Benchmark {
             for (int i = 0; i <= rounds; i++) {
                 seconds[i] = up(launcher);
                 System.err.printf("up %d: %.2f s%n", i, seconds[i]);
-                launcher.run("down");
+                launcher.run("down", "--keep-pods");
             }
         } finally {
             launcher.run("reset");

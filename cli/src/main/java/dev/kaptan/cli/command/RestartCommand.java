@@ -1,0 +1,67 @@
+package dev.kaptan.cli.command;
+
+import dev.kaptan.cli.config.ConfigFlags;
+import dev.kaptan.cli.container.ContainerCluster;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.lifecycle.ClusterHandle;
+import dev.kaptan.cli.lifecycle.ClusterLauncher;
+import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+import dev.kaptan.cli.lifecycle.ClusterStopper;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Stops and starts a cluster or a joined node while its Pods keep running. */
+@Command(
+        name = "restart",
+        description = {
+            "Restart a cluster or a joined node while its Pods keep running.",
+            "Use it after an upgrade, or to change options. It takes the options of up."
+        },
+        footer = {"  kaptan restart", "  kaptan restart --nodes 3"},
+        modelTransformer = ConfigFlags.class)
+final class RestartCommand implements Callable<Integer> {
+
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var cluster = options.cluster();
+        cluster.require(
+                cluster.isJoinedNode() ? cluster.layout().membership() : cluster.layout().pki());
+        requireApplicableOptions(cluster);
+        var config = options.config();
+        var outerEngine = cluster.outerEngine();
+        if (outerEngine != null) {
+            try (var container = new ContainerCluster(cluster, outerEngine)) {
+                int code = container.down(true);
+                return code == 0 ? new UpCommand(options).call() : code;
+            }
+        }
+        var role = cluster.isJoinedNode() ? ClusterProcessRole.NODE : ClusterProcessRole.CLUSTER;
+        new ClusterLauncher(cluster, System.out).prepare(role); // while the cluster still serves
+        var service = cluster.bootService();
+        if (service.isActive()) {
+            // The service manager reacts to an exit by running the stop command, so it must
+            // restart.
+            new ConfigFile(cluster.directory()).write(config);
+            service.restart();
+            System.out.println("Kaptan has restarted.");
+            return 0;
+        }
+        new ClusterStopper(cluster).stop(System.out::println);
+        return options.start(role, _ -> "Kaptan has restarted.");
+    }
+
+    private void requireApplicableOptions(ClusterHandle cluster) {
+        for (var setting : options.settings().keySet()) {
+            if (cluster.isJoinedNode() && !RunNodeAgentCommand.SETTINGS.contains(setting)) {
+                throw new IllegalArgumentException(
+                        setting.flag() + " does not apply to a joined node");
+            }
+        }
+    }
+}
