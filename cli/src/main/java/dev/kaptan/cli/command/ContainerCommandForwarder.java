@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record ContainerCommandForwarder(ParseResult parsed) {
 
     /** The other commands work on the host's copy of the credentials, or on no cluster. */
-    private static final Set<String> FORWARDED =
+    static final Set<String> FORWARDED =
             Set.of(
                     "audit",
                     "backup",
@@ -45,8 +45,8 @@ record ContainerCommandForwarder(ParseResult parsed) {
                     "resume",
                     "secrets",
                     "snapshot",
-                    "start-store",
                     "status",
+                    "store",
                     "ui",
                     "why");
 

@@ -51,6 +51,12 @@ class KaptanCommandTest {
     }
 
     @Test
+    void everyForwardedCommandExists() {
+        assertThat(KaptanCommand.parser().getSubcommands().keySet())
+                .containsAll(ContainerCommandForwarder.FORWARDED);
+    }
+
+    @Test
     void everyCommandAcceptsTheOptionsThatSelectACluster() {
         var commands =
                 KaptanCommand.parser().getSubcommands().values().stream()
