@@ -1,6 +1,7 @@
 package dev.kaptan.benchmarks;
 
 import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
+import dev.kaptan.benchmarks.etcd.PartitionBenchmark;
 import dev.kaptan.benchmarks.kubernetes.AdmissionCostBenchmark;
 import dev.kaptan.benchmarks.kubernetes.AdmissionPolicyBenchmark;
 import dev.kaptan.benchmarks.kubernetes.ApiThroughputBenchmark;
@@ -66,6 +67,7 @@ import picocli.CommandLine.ScopeType;
             StartupBenchmark.class,
             CliLatencyBenchmark.class,
             EtcdBenchmark.class,
+            PartitionBenchmark.class,
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
             ExplorationBenchmark.class,

@@ -63,12 +63,18 @@ final class PeerAddressUpdater {
     }
 
     /**
-     * Drops the connection to a member, so that the next call resolves its address again. Waits up
-     * to a few seconds for in-flight calls.
+     * Drops the connection to a member, so that the next call resolves its address again. In-flight
+     * calls fail.
      */
     void reconnect(RaftPeerId member) {
         if (proxies != null) {
-            proxies.resetProxy(member);
+            // Ratis waits three seconds for the calls on each channel, unless it is interrupted.
+            Thread.currentThread().interrupt();
+            try {
+                proxies.resetProxy(member);
+            } finally {
+                Thread.interrupted();
+            }
         }
     }
 

@@ -164,7 +164,8 @@ public final class RatisLog<R> implements ReplicatedLog<R> {
         }
         executor.execute(this::registerMember);
         if (transport != null) {
-            executor.execute(new PeerProber(raft, peers, identity, trafficMeter)::run);
+            executor.execute(
+                    new PeerProber(raft, peers, addresses, identity, trafficMeter, executor)::run);
             executor.execute(new PeerDnsWatcher(raft, peers, addresses, executor)::run);
         }
     }

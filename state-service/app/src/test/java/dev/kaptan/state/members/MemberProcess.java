@@ -6,6 +6,10 @@ import dev.kaptan.state.StateApplication;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,6 +101,17 @@ final class MemberProcess implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                         .start();
+    }
+
+    /** A linearizable read requires a connection to the leader, and from the leader to a quorum. */
+    boolean canRead() throws InterruptedException {
+        var page = URI.create(endpoint() + "/readyz/linearizable_read");
+        try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            var request = HttpRequest.newBuilder(page).build();
+            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException starting) {
+            return false;
+        }
     }
 
     boolean isRunning() {

@@ -17,9 +17,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -43,14 +40,11 @@ class ReplacedMembersIT {
 
     private final List<MemberProcess> members = new ArrayList<>();
     private final List<Closeable> silentSockets = new ArrayList<>();
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private int lastAddress = 1;
 
     @AfterEach
     void stop() throws IOException {
         members.forEach(MemberProcess::close);
-        http.close();
         for (var each : silentSockets) {
             each.close();
         }
@@ -101,11 +95,10 @@ class ReplacedMembersIT {
                 List.of());
     }
 
-    /** A linearizable read requires a connection to the leader, and from the leader to a quorum. */
     private void awaitServing() throws Exception {
         for (var member : members.stream().filter(MemberProcess::isRunning).toList()) {
             Polling.await(member.name(), TIMEOUT)
-                    .untilAsserted(() -> assertThat(canRead(member)).as(outputs()).isTrue());
+                    .untilAsserted(() -> assertThat(member.canRead()).as(outputs()).isTrue());
         }
     }
 
@@ -115,16 +108,6 @@ class ReplacedMembersIT {
             all.append(member.name()).append(":\n").append(member.output());
         }
         return all.toString();
-    }
-
-    private boolean canRead(MemberProcess member) throws InterruptedException {
-        var page = URI.create(member.endpoint() + "/readyz/linearizable_read");
-        try {
-            var request = HttpRequest.newBuilder(page).build();
-            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException starting) {
-            return false;
-        }
     }
 
     private String nextAddress() {

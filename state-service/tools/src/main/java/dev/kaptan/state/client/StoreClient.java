@@ -103,6 +103,8 @@ public final class StoreClient implements AutoCloseable {
                         Grpc.newChannelBuilderForAddress(
                                         each.getHost(), each.getPort(), credentials)
                                 .maxInboundMessageSize(Integer.MAX_VALUE)
+                                // Ends a stream, such as a snapshot, whose member has gone silent.
+                                .keepAliveTime(30, TimeUnit.SECONDS)
                                 .build());
     }
 

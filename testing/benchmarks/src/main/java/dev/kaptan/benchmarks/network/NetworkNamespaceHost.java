@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A network namespace with its own nftables rules that acts as a host. Requires root. */
-final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable {
+public final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable {
 
     private static final long TIMEOUT_SECONDS = 300;
 
@@ -40,7 +40,8 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
-    static NetworkNamespaceHost create(String name) throws IOException, InterruptedException {
+    public static NetworkNamespaceHost create(String name)
+            throws IOException, InterruptedException {
         var unique = "kaptan-" + name + "-" + ProcessHandle.current().pid();
         LocalCommandRunner.run("ip", "netns", "add", unique);
         var host = new NetworkNamespaceHost(unique);
@@ -53,14 +54,14 @@ final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable 
     }
 
     /** Wraps a command so that it runs inside the namespace. */
-    List<String> inNamespace(List<String> command) {
+    public List<String> inNamespace(List<String> command) {
         var whole = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
         whole.addAll(command);
         return whole;
     }
 
     /** Runs a shell script inside the namespace. */
-    void sh(String script) throws IOException, InterruptedException {
+    public void sh(String script) throws IOException, InterruptedException {
         LocalCommandRunner.run(inNamespace(List.of("sh", "-ec", script)));
     }
 
