@@ -134,13 +134,11 @@ public final class ApiServerRelay implements AutoCloseable {
         try {
             while (!listening.isClosed()) {
                 Thread.sleep(period);
-                if (servers.size() > 1) {
-                    links.stream()
-                            .map(RelayedConnection::server)
-                            .distinct()
-                            .toList()
-                            .forEach(this::probe);
-                }
+                links.stream()
+                        .map(RelayedConnection::server)
+                        .distinct()
+                        .toList()
+                        .forEach(this::probe);
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -151,7 +149,7 @@ public final class ApiServerRelay implements AutoCloseable {
         try {
             connect(server).close();
         } catch (IOException e) {
-            LOG.info("{} is no longer reachable, moving its connections to another server", server);
+            LOG.info("{} is no longer reachable, closing its connections", server);
             links.stream()
                     .filter(each -> each.server().equals(server))
                     .forEach(RelayedConnection::close);

@@ -110,6 +110,15 @@ class ApiServerRelayTest {
     }
 
     @Test
+    void connectionsToTheOnlyServerAreClosedToo() throws Exception {
+        var only = new GreetingServer("1");
+        var waiting = connect(relay(SOON, only));
+        assertThat(greeting(waiting)).isEqualTo("1");
+        only.stop();
+        assertThat(greeting(waiting)).isEmpty();
+    }
+
+    @Test
     void serversCanBeAddedAndRemoved() throws IOException {
         var first = new GreetingServer("1");
         var relay = relay(NEVER, first);

@@ -4,6 +4,7 @@ import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.config.ExtenderSettings.Tls;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
+import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -42,7 +43,7 @@ public final class ExtenderClient {
      */
     public ExtenderClient(ExtenderSettings settings) {
         this.settings = settings;
-        var builder = HttpClient.newBuilder().connectTimeout(settings.timeout());
+        var builder = ReconnectingHttpClient.forCalls().connectTimeout(settings.timeout());
         if (settings.urlPrefix().startsWith("https:")) {
             builder.sslContext(context(settings.tls()));
         }

@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.service.http.KeepAliveProbes;
 import dev.kaptan.service.httpclient.Http1Response;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ final class BackendConnection implements AutoCloseable {
             long connect = Math.min(CONNECT_TIMEOUT.toMillis(), responseTimeout.toMillis());
             socket.connect(new InetSocketAddress(host, port), (int) connect);
             socket.setTcpNoDelay(true);
-            socket.setKeepAlive(true);
+            KeepAliveProbes.enable(socket);
             socket.setSoTimeout((int) responseTimeout.toMillis());
             if (socket instanceof SSLSocket secured) {
                 secured.startHandshake();

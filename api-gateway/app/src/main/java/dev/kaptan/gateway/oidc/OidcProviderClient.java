@@ -3,6 +3,7 @@ package dev.kaptan.gateway.oidc;
 import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
+import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +26,7 @@ final class OidcProviderClient {
 
     static JwksSource.DocumentFetcher of(String authorities, EnvironmentProxySelector proxies) {
         HttpClient client =
-                HttpClient.newBuilder()
+                ReconnectingHttpClient.forCalls()
                         .connectTimeout(CONNECT_TIMEOUT)
                         .proxy(proxies)
                         .sslContext(TlsContexts.trusting(authorities, UnaryOperator.identity()))

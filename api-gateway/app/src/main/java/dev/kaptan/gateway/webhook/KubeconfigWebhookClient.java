@@ -4,6 +4,7 @@ import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
+import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,7 @@ public final class KubeconfigWebhookClient {
         HttpClient known = client;
         if (known == null) {
             known =
-                    HttpClient.newBuilder()
+                    ReconnectingHttpClient.forCalls()
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
                             .proxy(proxies)

@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +24,9 @@ import java.util.concurrent.TimeoutException;
 final class ListWatch<T extends HasMetadata> {
     private static final int PAGE_SIZE = 1000;
     private static final long HEADER_TIMEOUT_SECONDS = 30;
+
+    /** An idle watch gets a bookmark every minute, so one that gets nothing has lost its server. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(90);
 
     private final KubernetesClient client;
     private final FirstRequestGate handshake;
@@ -88,7 +92,8 @@ final class ListWatch<T extends HasMetadata> {
     }
 
     private InputStream get(String query, String accept) throws IOException, InterruptedException {
-        return bodyOrThrow(handshake.send(() -> send(query, accept)));
+        return new ReadTimeoutInputStream(
+                bodyOrThrow(handshake.send(() -> send(query, accept))), READ_TIMEOUT);
     }
 
     private HttpResponse<InputStream> send(String query, String accept)

@@ -21,10 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Reflector<T extends HasMetadata> implements InformerFeed {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
 
-    /**
-     * Watches time out after five to ten minutes, as in client-go, so that a watch on a dead
-     * connection eventually ends.
-     */
+    /** Watches time out after five to ten minutes, as in client-go. */
     private static final int MIN_WATCH_SECONDS = 300;
 
     private static final Duration UNSERVED_RETRY = Duration.ofMinutes(1);

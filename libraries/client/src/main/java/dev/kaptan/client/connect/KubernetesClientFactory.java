@@ -80,7 +80,9 @@ public final class KubernetesClientFactory {
         config.setRequestRetryBackoffLimit(0);
         config.setTlsVersions(new TlsVersion[] {TlsVersion.TLS_1_3, TlsVersion.TLS_1_2});
         disableTokenRefresh(config);
-        var builder = new KubernetesClientBuilder();
+        var builder =
+                new KubernetesClientBuilder()
+                        .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
         if (local != null) {
             builder.withHttpClientFactory(
                     new InProcessHttpClient.Factory(
@@ -137,7 +139,9 @@ public final class KubernetesClientFactory {
                         .withUsername(null)
                         .withPassword(null)
                         .build();
-        var builder = new KubernetesClientBuilder();
+        var builder =
+                new KubernetesClientBuilder()
+                        .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
         if (client.getHttpClient().newBuilder()
                 instanceof InProcessHttpClient.ClientBuilder local) {
             builder.withHttpClientFactory(local.getClientFactory());

@@ -1,6 +1,6 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.service.http.TcpKeepAlive;
+import dev.kaptan.service.http.KeepAliveProbes;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -55,12 +55,12 @@ final class ProxyChannels {
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
         config.setOption(
                 NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
-                TcpKeepAlive.FIRST_PROBE_SECONDS);
+                KeepAliveProbes.FIRST_PROBE_SECONDS);
         config.setOption(
                 NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
-                TcpKeepAlive.PROBE_INTERVAL_SECONDS);
+                KeepAliveProbes.PROBE_INTERVAL_SECONDS);
         config.setOption(
-                NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), TcpKeepAlive.PROBES);
+                NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KeepAliveProbes.PROBES);
     }
 
     /**

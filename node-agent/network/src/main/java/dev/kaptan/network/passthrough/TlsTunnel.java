@@ -3,9 +3,7 @@ package dev.kaptan.network.passthrough;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.ServiceBackend;
-import dev.kaptan.service.http.TcpKeepAlive;
-
-import jdk.net.ExtendedSocketOptions;
+import dev.kaptan.service.http.KeepAliveProbes;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,10 +76,7 @@ final class TlsTunnel {
     /** Keep-alive probes end the connections of peers that disappeared. */
     private static void configure(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
-        socket.setKeepAlive(true);
-        socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, TcpKeepAlive.FIRST_PROBE_SECONDS);
-        socket.setOption(
-                ExtendedSocketOptions.TCP_KEEPINTERVAL, TcpKeepAlive.PROBE_INTERVAL_SECONDS);
+        KeepAliveProbes.enable(socket);
     }
 
     /** Copies one direction and passes its end on. An error ends both directions. */

@@ -1,5 +1,7 @@
 package dev.kaptan.runtime.http;
 
+import dev.kaptan.service.http.KeepAliveProbes;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -21,7 +23,11 @@ public record EngineAddress(String uri) {
     }
 
     SocketChannel connect() throws IOException {
-        return SocketChannel.open(socketAddress());
+        var channel = SocketChannel.open(socketAddress());
+        if (uri.startsWith(TCP)) {
+            KeepAliveProbes.enable(channel.socket()); // the event stream may be idle for days
+        }
+        return channel;
     }
 
     private SocketAddress socketAddress() {

@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.extension.webhook;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
+import dev.kaptan.service.httpclient.ReconnectingHttpClient;
 import dev.kaptan.service.tls.CaBundleSslContexts;
 
 import java.io.EOFException;
@@ -143,7 +144,7 @@ public final class WebhookClient implements WebhookCaller, AutoCloseable {
                 oldest.remove();
             }
             HttpClient created =
-                    HttpClient.newBuilder()
+                    ReconnectingHttpClient.forCalls()
                             .connectTimeout(CONNECT_TIMEOUT)
                             .followRedirects(HttpClient.Redirect.NEVER)
                             .proxy(proxies(endpoint))
