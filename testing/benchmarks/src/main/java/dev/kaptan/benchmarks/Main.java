@@ -25,6 +25,7 @@ import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
+import dev.kaptan.benchmarks.servers.FirstUseBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
@@ -65,6 +66,7 @@ import picocli.CommandLine.ScopeType;
             PodStartupBenchmark.class,
             IdleProcessBenchmark.class,
             StartupBenchmark.class,
+            FirstUseBenchmark.class,
             CliLatencyBenchmark.class,
             EtcdBenchmark.class,
             PartitionBenchmark.class,
