@@ -29,10 +29,11 @@ public final class ClusterConnection {
     }
 
     /**
-     * Returns the URL of the API server for this client. It needs no credentials.
+     * Returns the URL of the API server for this client. Its path contains a random secret, which
+     * is the only credential: whoever knows the URL is an administrator.
      *
-     * @return a URL such as {@code http://127.0.0.1:40123} or {@code
-     *     http://127.0.0.1:40123/clients/operator-1}
+     * @return a URL such as {@code http://127.0.0.1:40123/SECRET} or {@code
+     *     http://127.0.0.1:40123/SECRET/clients/operator-1}
      */
     public String url() {
         return url;

@@ -148,9 +148,9 @@ public final class Kaptan implements AutoCloseable {
     }
 
     /**
-     * Returns the URL of the API server.
+     * Returns the URL of the API server. Whoever knows it is an administrator.
      *
-     * @return a URL such as {@code http://127.0.0.1:40123}
+     * @return a URL such as {@code http://127.0.0.1:40123/SECRET}
      */
     public String url() {
         return connect(ClusterConnection.TEST).url();

@@ -211,7 +211,7 @@ class FaultsTest {
         socket.getOutputStream()
                 .write(
                         "GET %s HTTP/1.1\r\nHost: %s\r\n\r\n"
-                                .formatted(path, host)
+                                .formatted(URI.create(connection.url()).getPath() + path, host)
                                 .getBytes(StandardCharsets.UTF_8));
         return socket;
     }

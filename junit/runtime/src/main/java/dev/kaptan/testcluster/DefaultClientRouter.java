@@ -30,7 +30,7 @@ final class DefaultClientRouter implements RequestRouter {
             listener = HttpListener.onLoopback();
             listener.start(this);
         }
-        return "http://127.0.0.1:" + listener.port() + prefix();
+        return listener.url() + prefix();
     }
 
     private String prefix() {

@@ -47,7 +47,7 @@ final class JunitCluster implements ClusterBackend {
         this.cluster = cluster;
         this.listener = listener;
         this.defaultClients = defaultClients;
-        url = "http://127.0.0.1:" + listener.port();
+        url = listener.url();
         faults = new FaultInjector(cluster.gateway.watches(), cluster.timeline);
         cluster.gateway.add(rbac);
         cluster.gateway.add(faults);

@@ -42,8 +42,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
 /**
- * A cluster in a container, behind a loopback port that needs no credentials. Its clients have the
- * same URLs as those of a {@link JunitCluster}.
+ * A cluster in a container, behind a loopback port whose URL is the only credential. Its clients
+ * have the same URLs as those of a {@link JunitCluster}.
  */
 final class RemoteCluster implements ClusterBackend {
 
@@ -88,9 +88,7 @@ final class RemoteCluster implements ClusterBackend {
 
     @Override
     public String url(String client, @Nullable String user) {
-        return "http://127.0.0.1:"
-                + listener.port()
-                + clients.prefixOf(ClientRegistry.caller(client, user));
+        return listener.url() + clients.prefixOf(ClientRegistry.caller(client, user));
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class KaptanControlPlane implements AutoCloseable {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + listener.port();
+        return listener.url();
     }
 
     public TestCluster cluster() {

@@ -33,14 +33,16 @@ import java.util.concurrent.RejectedExecutionException;
 record HttpExchange(Request request, Response response, Callback callback) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
-    private static final List<String> LOOPBACK_HOSTS = List.of("127.0.0.1", "localhost", "[::1]");
 
-    /** Continues on a thread of the cluster, because requests block. */
-    void dispatch(RequestRouter router) {
+    /**
+     * Continues on a thread of the cluster, because requests block.
+     *
+     * @param guard null on a TLS port, whose router authenticates clients by their certificates
+     */
+    void dispatch(RequestRouter router, @Nullable LoopbackGuard guard) {
         try {
-            requireLoopbackHost();
-            var destination =
-                    router.route(request.getHttpURI().getDecodedPath(), clientCertificate());
+            var path = guard == null ? request.getHttpURI().getDecodedPath() : guard.admit(request);
+            var destination = router.route(path, clientCertificate());
             destination
                     .threads()
                     .execute(() -> {
@@ -53,13 +55,6 @@ record HttpExchange(Request request, Response response, Callback callback) {
             fail(rejection);
         } catch (RejectedExecutionException clusterClosed) {
             abort();
-        }
-    }
-
-    /** A plain port trusts its clients, so a web page must not reach it by DNS rebinding. */
-    private void requireLoopbackHost() {
-        if (!request.isSecure() && !LOOPBACK_HOSTS.contains(Request.getServerName(request))) {
-            throw ApiException.badRequest("the host must be one of " + LOOPBACK_HOSTS);
         }
     }
 

@@ -52,11 +52,11 @@ public final class HttpListener implements AutoCloseable {
                 new Handler.Abstract.NonBlocking() {
                     @Override
                     public boolean handle(Request request, Response response, Callback callback) {
-                        var router =
-                                request.getConnectionMetaData()
-                                        .getConnector()
-                                        .getBean(RequestRouter.class);
-                        new HttpExchange(request, response, callback).dispatch(router);
+                        var connector = request.getConnectionMetaData().getConnector();
+                        new HttpExchange(request, response, callback)
+                                .dispatch(
+                                        connector.getBean(RequestRouter.class),
+                                        connector.getBean(LoopbackGuard.class));
                         return true;
                     }
                 });
@@ -67,7 +67,8 @@ public final class HttpListener implements AutoCloseable {
     /**
      * Binds a port.
      *
-     * @param tls null for plain HTTP; otherwise clients may present a certificate
+     * @param tls null for plain HTTP, which only those who know {@link #url} can use; otherwise
+     *     clients may present a certificate
      * @throws UncheckedIOException if the port is in use
      */
     public HttpListener(InetSocketAddress address, @Nullable SSLContext tls) {
@@ -76,6 +77,9 @@ public final class HttpListener implements AutoCloseable {
         connector.setPort(address.getPort());
         connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(0);
+        if (tls == null) {
+            connector.addBean(new LoopbackGuard(), false);
+        }
         try {
             connector.open();
         } catch (IOException e) {
@@ -103,6 +107,13 @@ public final class HttpListener implements AutoCloseable {
         ssl.setSslContext(tls);
         ssl.setWantClientAuth(true);
         return new ConnectionFactory[] {new SslConnectionFactory(ssl, http.getProtocol()), http};
+    }
+
+    /** Returns the base URL. That of a plain port contains the port's credential. */
+    public String url() {
+        var guard = connector.getBean(LoopbackGuard.class);
+        var authority = connector.getHost() + ":" + port();
+        return guard == null ? "https://" + authority : "http://" + authority + guard.prefix();
     }
 
     public int port() {

@@ -1,0 +1,62 @@
+package dev.kaptan.testcluster.http;
+
+import dev.kaptan.api.model.status.ApiException;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * Protects a plain HTTP port from other local users and from web pages. The credential is the first
+ * segment of the path, because client-go sends no token without TLS (ADR 80).
+ */
+final class LoopbackGuard {
+
+    private static final List<String> HOSTS = List.of("127.0.0.1", "localhost", "[::1]");
+    private static final int SECRET_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final String prefix;
+
+    LoopbackGuard() {
+        var secret = new byte[SECRET_BYTES];
+        RANDOM.nextBytes(secret);
+        prefix = "/" + HexFormat.of().formatHex(secret);
+    }
+
+    /** Returns the text with which the path of every request must start. */
+    String prefix() {
+        return prefix;
+    }
+
+    /**
+     * Returns the request's path without the credential.
+     *
+     * @throws ApiException if the request lacks the credential or comes from a web page
+     */
+    String admit(Request request) {
+        if (!HOSTS.contains(Request.getServerName(request))) {
+            throw ApiException.badRequest("the host must be one of " + HOSTS);
+        }
+        // WebSocket clients send the server's own origin.
+        var own = "http://" + request.getHeaders().get(HttpHeader.HOST);
+        if (!request.getHeaders().getValuesList(HttpHeader.ORIGIN).stream().allMatch(own::equals)) {
+            throw ApiException.badRequest("requests from other origins are not allowed");
+        }
+        var path = String.valueOf(request.getHttpURI().getDecodedPath());
+        int end = path.indexOf('/', 1);
+        if (!MessageDigest.isEqual(bytes(prefix), bytes(end < 0 ? path : path.substring(0, end)))) {
+            throw ApiException.unauthorized();
+        }
+        return end < 0 ? "/" : path.substring(end);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
