@@ -6,6 +6,7 @@ import dev.kaptan.client.manifest.ManifestException;
 import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -54,6 +55,11 @@ final class ManifestApplier {
     private final Map<String, List<String>> problems = new TreeMap<>();
     private final Set<String> unreadable = new LinkedHashSet<>();
 
+    /** Reports an unexpected failure, such as the client's for a malformed object, on its file. */
+    private final ObjectIsolation<String> isolation =
+            new ObjectIsolation<>(
+                    file -> file, (file, cause) -> problem(file, file + ": " + cause));
+
     private ManifestApplier(KubernetesClient client, ManifestDirectory manifestDirectory) {
         this.client = client;
         this.manifestDirectory = manifestDirectory;
@@ -80,7 +86,11 @@ final class ManifestApplier {
             Collection<String> files,
             Collection<String> changed) {
         var manifestApplier = new ManifestApplier(client, manifestDirectory);
-        files.forEach(manifestApplier::read);
+        files.forEach(file -> {
+            if (!manifestApplier.isolation.run(file, () -> manifestApplier.read(file))) {
+                manifestApplier.unreadable.add(file);
+            }
+        });
         manifestApplier.run(changed);
         return new Result(manifestApplier.desired.size(), manifestApplier.problems);
     }
@@ -132,7 +142,10 @@ final class ManifestApplier {
         pending.keySet().removeIf(object -> !changed.contains(object.file()));
         applyAll(pending);
         var after = new LinkedHashSet<>(desired.keySet());
-        obsolete.stream().filter(each -> !delete(each)).forEach(after::add);
+        obsolete.stream()
+                .filter(each ->
+                        !Boolean.TRUE.equals(isolation.call(each.file(), () -> delete(each))))
+                .forEach(after::add);
         before.stream().filter(each -> unreadable.contains(each.file())).forEach(after::add);
         if (!after.equals(all)) {
             inventory.write(after);
@@ -156,6 +169,11 @@ final class ManifestApplier {
                             return true;
                         } catch (ManifestException e) {
                             failures.put(entry.getKey(), String.valueOf(e.getMessage()));
+                            return false;
+                        } catch (
+                                RuntimeException
+                                        e) { // thrown by the client for an unexpected object
+                            failures.put(entry.getKey(), entry.getKey().file() + ": " + e);
                             return false;
                         }
                     });

@@ -10,7 +10,9 @@ import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.PortStatus;
@@ -46,6 +48,7 @@ public final class PortPublisher implements AutoCloseable {
     private final KubernetesClient client;
     private final OuterEngine engine;
     private final PortPlanner planner;
+    private final ObjectIsolation<HasMetadata> isolation;
     private final EventRecorder events;
     private final SharedInformers informers;
     private final Informer<Service> services;
@@ -68,6 +71,7 @@ public final class PortPublisher implements AutoCloseable {
         events =
                 new EventRecorder(
                         EventSink.over(client), COMPONENT, "", InstantSource.system(), meters);
+        isolation = events.skips().isolation();
         informers = new SharedInformers(client, events.skips());
         controllers = new ControllerFactory(meters, InstantSource.system(), COMPONENT);
         controller = controllers.controller(COMPONENT, 1, any -> sync());
@@ -94,9 +98,11 @@ public final class PortPublisher implements AutoCloseable {
         }
         boolean written = true;
         for (var service : all) {
-            written &= writeStatus(service, published);
+            written &=
+                    Boolean.TRUE.equals(
+                            isolation.call(service, () -> writeStatus(service, published)));
         }
-        if (!written) {
+        if (!isolation.endSync() || !written) {
             return ReconcileResult.retry();
         }
         boolean unused = all.stream().allMatch(service -> planner.forwardsOf(service).isEmpty());

@@ -8,6 +8,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.service.ObjectIsolation;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -39,6 +40,7 @@ public final class BootstrapTokenController implements ControlLoop {
     private static final WatchedResource<ConfigMap> INFOS =
             WatchedResource.named("kube-public", ConfigMap.class, INFO);
 
+    private final ObjectIsolation<ObjectKey> isolation = ObjectIsolation.logging("Bootstrap token");
     private final InstantSource clock;
     private final KubernetesClient signing;
     private final KubernetesClient cleaning;
@@ -83,9 +85,13 @@ public final class BootstrapTokenController implements ControlLoop {
         var now = clock.instant();
         var usable =
                 tokens.store().list().stream()
-                        .map(secret -> new BootstrapTokenSecret(secret).signingToken(now))
+                        .map(secret ->
+                                isolation.call(
+                                        ObjectKey.of(secret),
+                                        () -> new BootstrapTokenSecret(secret).signingToken(now)))
                         .filter(Objects::nonNull)
                         .toList();
+        isolation.endSync();
         Map<String, String> data = Objects.requireNonNullElse(info.getData(), Map.of());
         var signed = ClusterInfoSigner.signed(data, usable);
         if (!signed.equals(data)) {

@@ -6,6 +6,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.service.ObjectIsolation;
 import dev.kaptan.service.Sha256;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.ClusterTrustBundle;
@@ -25,6 +26,7 @@ public final class ServingTrustBundlePublisher implements ControlLoop {
     private static final Duration UNSERVED_RETRY = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
+    private final ObjectIsolation<String> isolation = ObjectIsolation.logging("ClusterTrustBundle");
     private final String rootCa;
     private final Informer<ClusterTrustBundle> bundles;
     private final Controller<String> controller;
@@ -83,9 +85,10 @@ public final class ServingTrustBundlePublisher implements ControlLoop {
         for (var bundle : bundles.store().list()) {
             if (SIGNER.equals(bundle.getSpec().getSignerName())
                     && !name.equals(bundle.getMetadata().getName())) {
-                client.resource(bundle).delete();
+                isolation.run(
+                        bundle.getMetadata().getName(), () -> client.resource(bundle).delete());
             }
         }
-        return ReconcileResult.done();
+        return isolation.endSync() ? ReconcileResult.done() : ReconcileResult.retry();
     }
 }

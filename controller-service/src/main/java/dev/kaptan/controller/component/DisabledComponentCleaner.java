@@ -10,7 +10,9 @@ import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
@@ -27,6 +29,7 @@ import java.util.function.Predicate;
 public final class DisabledComponentCleaner implements ControlLoop {
 
     private final KubernetesClient client;
+    private final ObjectIsolation<HasMetadata> isolation;
     private final Informer<Service> services;
     private final Set<BuiltInComponent> disabled;
     private final Controller<BuiltInComponent> controller;
@@ -34,6 +37,7 @@ public final class DisabledComponentCleaner implements ControlLoop {
     public DisabledComponentCleaner(Set<BuiltInComponent> disabled, ControllerContext shared) {
         var context = shared.of("kaptan-component-cleaner", "component-cleaner");
         this.client = context.client();
+        this.isolation = context.events().skips().isolation();
         this.services = context.informers().of(Service.class);
         this.disabled = Set.copyOf(disabled);
         this.controller = context.controllers().controller("component_cleaner", 1, this::clean);
@@ -56,13 +60,13 @@ public final class DisabledComponentCleaner implements ControlLoop {
             delete(client.resources(GatewayClass.class).withName(GatewayController.CLASS));
             deleteServices(service -> GatewayServiceMetadata.ownerOf(service) != null);
         }
-        return ReconcileResult.done();
+        return isolation.endSync() ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
     private void deleteServices(Predicate<Service> ofComponent) {
-        services.store().list().stream()
-                .filter(ofComponent)
-                .forEach(service -> delete(client.resource(service)));
+        isolation.forEach(
+                services.store().list().stream().filter(ofComponent).toList(),
+                service -> delete(client.resource(service)));
     }
 
     private static void delete(Resource<?> resource) {

@@ -7,7 +7,6 @@ import dev.kaptan.client.gateway.GatewayApiInformers;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.gateway.ResolvedGateway;
-import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
@@ -16,6 +15,7 @@ import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
 import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Creates the GatewayClass {@code kaptan}, assigns addresses to its Gateways, and reports their
@@ -70,6 +71,7 @@ public final class GatewayController implements ControlLoop {
     private final BundledCrdInstaller crds;
     private final Informer<Service> services;
     private final GatewayCertificateChecker certificates;
+    private final ObjectIsolation<HasMetadata> isolation;
     private final Controller<SyncKey> controller;
     private @Nullable GatewayInformers gatewayInformers;
     private @Nullable GatewayApiInformers objects;
@@ -78,6 +80,7 @@ public final class GatewayController implements ControlLoop {
     public GatewayController(ControllerContext shared) {
         var context = shared.of("kaptan-gateway-controller", "gateway-controller");
         this.context = context;
+        this.isolation = context.events().skips().isolation();
         this.crds = GatewayApiCrds.of(context.client());
         this.services = context.informers().of(Service.class);
         this.certificates = new GatewayCertificateChecker(context.informers(), this::enqueue);
@@ -86,7 +89,8 @@ public final class GatewayController implements ControlLoop {
                         .controller(
                                 "gateway",
                                 1,
-                                syncKey -> syncKey == SyncKey.ALL ? reconcile() : restore());
+                                syncKey ->
+                                        syncKey == SyncKey.ALL ? reconcileIsolated() : restore());
         crds.afterDeletion(context.informers(), controller.queue(), SyncKey.RESTORE);
     }
 
@@ -114,6 +118,16 @@ public final class GatewayController implements ControlLoop {
             ensureClass(known);
         }
         return ReconcileResult.done();
+    }
+
+    private ReconcileResult reconcileIsolated() {
+        var result = reconcile();
+        return isolation.endSync() ? result : ReconcileResult.retry();
+    }
+
+    /** Returns whether the work for an object reported success and did not fail. */
+    private boolean isolated(HasMetadata object, BooleanSupplier work) {
+        return Boolean.TRUE.equals(isolation.call(object, work::getAsBoolean));
     }
 
     private ReconcileResult reconcile() {
@@ -145,13 +159,7 @@ public final class GatewayController implements ControlLoop {
         boolean written = true;
         var now = ApiTimestamps.seconds(context.clock().instant());
         for (var each : known.classes().store().list()) {
-            if (isOurs(each)) {
-                var status = GatewayClassStatusCalculator.of(each, now);
-                written &=
-                        status.equals(each.getStatus())
-                                || writeStatus(
-                                        new GatewayClassBuilder(each).withStatus(status).build());
-            }
+            written &= isolated(each, () -> !isOurs(each) || syncClass(each, now));
         }
         if (objects == null
                 && known.gateways().store().list().stream().noneMatch(each -> isOurs(each))) {
@@ -165,13 +173,20 @@ public final class GatewayController implements ControlLoop {
                 all.gateways().stream()
                         .filter(this::isOurs)
                         .flatMap(each -> each.getSpec().getListeners().stream())
-                        .anyMatch(each -> "HTTPS".equalsIgnoreCase(each.getProtocol()));
+                        .anyMatch(each ->
+                                each != null && "HTTPS".equalsIgnoreCase(each.getProtocol()));
         if (secure && !certificates.isSynced()) {
             // Wait for the Secret informer; otherwise a missing certificate would appear valid.
             return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         written &= syncAll(all, now);
         return written ? ReconcileResult.done() : ReconcileResult.retry();
+    }
+
+    private boolean syncClass(GatewayClass gatewayClass, String now) {
+        var status = GatewayClassStatusCalculator.of(gatewayClass, now);
+        return status.equals(gatewayClass.getStatus())
+                || writeStatus(new GatewayClassBuilder(gatewayClass).withStatus(status).build());
     }
 
     /** Creates the GatewayClass if it is missing; never changes an existing one. */
@@ -194,13 +209,16 @@ public final class GatewayController implements ControlLoop {
     }
 
     private static boolean isOurs(GatewayClass gatewayClass) {
-        return CONTROLLER_NAME.equals(gatewayClass.getSpec().getControllerName());
+        return gatewayClass.getSpec() != null
+                && CONTROLLER_NAME.equals(gatewayClass.getSpec().getControllerName());
     }
 
     private boolean isOurs(Gateway gateway) {
         var known = gatewayInformers;
         var gatewayClass =
                 known == null
+                                || gateway.getSpec() == null
+                                || gateway.getSpec().getGatewayClassName() == null
                         ? null
                         : known.classes()
                                 .store()
@@ -228,32 +246,44 @@ public final class GatewayController implements ControlLoop {
         boolean written = true;
         for (var gateway : all.gateways()) {
             if (isOurs(gateway)) {
-                plans.put(ObjectKey.of(gateway), ResolvedGateway.of(gateway, references));
+                isolation.run(
+                        gateway,
+                        () ->
+                                plans.put(
+                                        ObjectKey.of(gateway),
+                                        ResolvedGateway.of(gateway, references)));
             } else {
-                written &= deleteService(gateway);
+                written &= isolated(gateway, () -> deleteService(gateway));
             }
         }
         var attached = new HashMap<ObjectKey, Map<String, Integer>>();
         var policies = new BackendTlsPolicyStatuses(all.backendTls(), references, now);
-        for (var route : all.routes()) {
-            var resolved = ResolvedRoute.of(route, references);
-            var status = RouteStatusUpdate.of(resolved, plans, references, now);
-            status.listeners().keySet().forEach(gateway -> policies.add(gateway, resolved));
-            status.listeners()
-                    .forEach((gateway, names) ->
-                            names.forEach(name ->
-                                    attached.computeIfAbsent(gateway, absent -> new HashMap<>())
-                                            .merge(name, 1, Integer::sum)));
-            written &= !status.hasChanged() || writeStatus(route.withParents(status.entries()));
+        for (var resolved : all.routes(references, isolation)) {
+            var route = resolved.route();
+            written &=
+                    isolated(
+                            route.object(),
+                            () -> {
+                                var status = RouteStatusUpdate.of(resolved, plans, references, now);
+                                status.listeners()
+                                        .keySet()
+                                        .forEach(gateway -> policies.add(gateway, resolved));
+                                status.listeners()
+                                        .forEach((gateway, names) ->
+                                                names.forEach(name ->
+                                                        attached.computeIfAbsent(
+                                                                        gateway,
+                                                                        absent -> new HashMap<>())
+                                                                .merge(name, 1, Integer::sum)));
+                                return !status.hasChanged()
+                                        || writeStatus(route.withParents(status.entries()));
+                            });
         }
         written &= all.endSync() && writePolicies(all, policies);
         var statuses = new GatewayStatusCalculator(certificates::problem, now);
         for (var plan : plans.values()) {
-            written &=
-                    syncGateway(
-                            plan,
-                            statuses,
-                            attached.getOrDefault(ObjectKey.of(plan.gateway()), Map.of()));
+            var routes = attached.getOrDefault(ObjectKey.of(plan.gateway()), Map.of());
+            written &= isolated(plan.gateway(), () -> syncGateway(plan, statuses, routes));
         }
         return written;
     }
@@ -261,8 +291,13 @@ public final class GatewayController implements ControlLoop {
     private boolean writePolicies(GatewayApiInformers all, BackendTlsPolicyStatuses statuses) {
         boolean written = true;
         for (var policy : all.policies()) {
-            var updated = statuses.updated(policy);
-            written &= updated == null || writeStatus(updated);
+            written &=
+                    isolated(
+                            policy,
+                            () -> {
+                                var updated = statuses.updated(policy);
+                                return updated == null || writeStatus(updated);
+                            });
         }
         return written;
     }

@@ -87,9 +87,9 @@ public final class PodGcController implements ControlLoop {
                         List.copyOf(nodes.store().list()),
                         context.controllers().monotonicClock().instant());
         var writes = new ArrayList<Callable<Pod>>();
-        found.orphaned().stream()
-                .filter(this::isNodeDeleted)
-                .forEach(pod -> writes.add(() -> delete(disrupted(pod))));
+        found.orphaned()
+                .forEach(
+                        pod -> writes.add(() -> isNodeDeleted(pod) ? delete(disrupted(pod)) : pod));
         Stream.concat(found.abandoned().stream(), found.finished().stream())
                 .forEach(pod -> writes.add(() -> delete(pod)));
         for (var result : context.writes().runAll(writes)) {

@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -266,5 +267,37 @@ class AggregationTest {
                                             + "extension-apiserver-authentication-reader")
                                 .path("rules"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aRejectedApiServiceDoesNotKeepOtherCrdGroupsFromGettingTheirs() {
+        server.post(
+                "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+                """
+                {"metadata": {"name": "down"}, "webhooks": [{"name": "down.example.io",
+                  "admissionReviewVersions": ["v1"], "sideEffects": "None",
+                  "clientConfig": {"service": {"namespace": "default", "name": "none"}},
+                  "matchConditions": [{"name": "bad", "expression": "request.name.contains('bad')"}],
+                  "rules": [{"operations": ["CREATE"], "apiGroups": ["apiregistration.k8s.io"],
+                             "apiVersions": ["v1"], "resources": ["apiservices"]}]}]}
+                """);
+        var groups = List.of("bad1.io", "bad2.io", "bad3.io", "a.io", "b.io", "c.io");
+
+        for (var group : groups) {
+            server.post(
+                    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                    """
+                    {"metadata": {"name": "bars.%1$s"}, "spec": {"group": "%1$s", "scope": "Cluster",
+                      "names": {"plural": "bars", "kind": "Bar"},
+                      "versions": [{"name": "v1", "served": true, "storage": true,
+                                    "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
+                    """
+                            .formatted(group));
+        }
+
+        for (var group : groups.subList(3, 6)) {
+            await(() -> server.get(API_SERVICES).toString().contains("v1." + group));
+        }
+        assertThat(server.get(API_SERVICES).toString()).doesNotContain("v1.bad");
     }
 }

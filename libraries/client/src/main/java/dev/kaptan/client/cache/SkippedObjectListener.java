@@ -1,5 +1,7 @@
 package dev.kaptan.client.cache;
 
+import dev.kaptan.service.ObjectIsolation;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.slf4j.Logger;
@@ -21,6 +23,12 @@ public interface SkippedObjectListener {
 
     /** Called when a skipped object has been handled after a change, or was deleted. */
     void noLongerSkipped(HasMetadata object);
+
+    /** Returns an isolation for a loop over many objects that reports to this listener. */
+    default ObjectIsolation<HasMetadata> isolation() {
+        return new ObjectIsolation<>(
+                object -> object.getKind() + " " + ObjectKey.of(object), this::skipped);
+    }
 
     /** Returns a listener that only logs. */
     static SkippedObjectListener toLog() {

@@ -38,7 +38,10 @@ public final class BackendTlsPolicies {
             Collection<BackendTLSPolicy> policies,
             Function<ObjectKey, @Nullable ConfigMap> configMaps) {
         this.configMaps = configMaps;
-        policies.stream().sorted(GatewayRoute.BY_AGE).forEach(this::add);
+        policies.stream()
+                .filter(each -> each.getSpec() != null)
+                .sorted(GatewayRoute.BY_AGE)
+                .forEach(this::add);
     }
 
     private void add(BackendTLSPolicy policy) {

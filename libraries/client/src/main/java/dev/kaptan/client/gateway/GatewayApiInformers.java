@@ -6,8 +6,10 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.ReferencedObjects;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
@@ -17,11 +19,12 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.TLSRoute;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1beta1.ReferenceGrant;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /** Watches all objects that affect the behavior of Gateways. */
 public final class GatewayApiInformers {
@@ -80,14 +83,23 @@ public final class GatewayApiInformers {
         return gateways.store().list();
     }
 
-    /** Returns the routes of all kinds, oldest first. */
-    public List<GatewayRoute> routes() {
-        return Stream.of(
-                        httpRoutes.store().list().stream().map(GatewayRoute::of),
-                        grpcRoutes.store().list().stream().map(GatewayRoute::of),
-                        tlsRoutes.store().list().stream().map(GatewayRoute::of))
-                .flatMap(routes -> routes)
-                .sorted(Comparator.comparing(GatewayRoute::object, GatewayRoute.BY_AGE))
+    /**
+     * Returns the routes of all kinds, oldest first. A route that cannot be resolved has no rules,
+     * so that it still keeps its hostnames from other routes.
+     */
+    public List<ResolvedRoute> routes(
+            GatewayReferenceResolver references, ObjectIsolation<HasMetadata> isolation) {
+        var routes = new ArrayList<GatewayRoute>();
+        isolation.forEach(httpRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
+        isolation.forEach(grpcRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
+        isolation.forEach(tlsRoutes.store().list(), each -> routes.add(GatewayRoute.of(each)));
+        routes.sort(Comparator.comparing(GatewayRoute::object, GatewayRoute.BY_AGE));
+        return routes.stream()
+                .map(route ->
+                        Objects.requireNonNullElseGet(
+                                isolation.call(
+                                        route.object(), () -> ResolvedRoute.of(route, references)),
+                                () -> new ResolvedRoute(route, List.of(), List.of())))
                 .toList();
     }
 

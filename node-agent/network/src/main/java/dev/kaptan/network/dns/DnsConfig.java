@@ -78,6 +78,8 @@ record DnsConfig(StaticHosts hosts, Map<Name, List<InetSocketAddress>> servers) 
                                 throw new IllegalArgumentException(
                                         "the domain is the cluster's own");
                             }
+                            // With invalid servers, its names must not go to other servers.
+                            servers.put(domain, List.of());
                             servers.put(domain, addresses(value));
                         }));
         return servers;
@@ -123,12 +125,12 @@ record DnsConfig(StaticHosts hosts, Map<Name, List<InetSocketAddress>> servers) 
                 address, hasPort ? Integer.parseInt(parts.group(3)) : SimpleResolver.DEFAULT_PORT);
     }
 
-    /** Returns the servers of the longest domain that has the name; none if the host's apply. */
-    List<InetSocketAddress> serversFor(Name name) {
+    /** Returns the servers of the longest domain that has the name; null if the host's apply. */
+    @Nullable List<InetSocketAddress> serversFor(Name name) {
         return servers.entrySet().stream()
                 .filter(each -> name.subdomain(each.getKey()))
                 .max(Comparator.comparingInt(each -> each.getKey().labels()))
                 .map(Map.Entry::getValue)
-                .orElse(List.of());
+                .orElse(null);
     }
 }

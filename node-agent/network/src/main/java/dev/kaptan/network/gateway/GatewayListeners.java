@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The open ports of one Gateway on this host. Not thread-safe. */
@@ -36,9 +37,22 @@ final class GatewayListeners {
 
         /**
          * @param identities the certificates by listener hostname
+         * @param hostnames those of all listeners, also without a usable certificate
          */
-        record Https(HttpRouter router, Map<String, TlsCertificate> identities)
-                implements PortConfig {}
+        record Https(
+                HttpRouter router, Map<String, TlsCertificate> identities, Set<String> hostnames)
+                implements PortConfig {
+            /**
+             * Returns the hostname of the listener for a server name. No other's certificate may be
+             * served.
+             */
+            List<String> listenerOf(String serverName) {
+                return HostnameMatcher.patternsMatching(serverName).stream()
+                        .filter(hostnames::contains)
+                        .limit(1)
+                        .toList();
+            }
+        }
 
         record Passthrough(ServerNameRouter router) implements PortConfig {}
     }
@@ -120,7 +134,9 @@ final class GatewayListeners {
                                     current(config, PortConfig.Https.class).router().route(request),
                             new SniKeyManager(
                                     () -> current(config, PortConfig.Https.class).identities(),
-                                    HostnameMatcher::patternsMatching));
+                                    name ->
+                                            current(config, PortConfig.Https.class)
+                                                    .listenerOf(name)));
             case PortConfig.Passthrough _ -> openPassthrough(config);
         };
     }

@@ -12,29 +12,42 @@ import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.service.ObjectIsolation;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.eclipse.jetty.http.HttpStatus;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Routes the requests on one port of a Gateway. Only the listener with the most specific hostname
  * handles a request. Within it, the most specific route hostname wins, then the most specific
- * match.
+ * match. A request falls back to a broader route hostname only within the namespaces that have a
+ * route for the most specific one.
  */
 final class GatewayPortRouter implements HttpRouter {
 
-    private record MatchAction(RequestMatch match, HttpRouteRuleAction action) {}
+    private record MatchAction(String namespace, RequestMatch match, HttpRouteRuleAction action) {}
 
-    /** The route matches and their actions, by listener hostname and then by route hostname. */
-    private final Map<String, Map<String, List<MatchAction>>> listeners = new HashMap<>();
+    /** The routes for one route hostname. */
+    private record HostnameRoutes(Set<String> namespaces, List<MatchAction> matches) {
+        HostnameRoutes() {
+            this(new HashSet<>(), new ArrayList<>());
+        }
+    }
+
+    /** The routes by listener hostname and then by route hostname. */
+    private final Map<String, Map<String, HostnameRoutes>> listeners = new HashMap<>();
 
     private GatewayPortRouter() {}
 
@@ -50,7 +63,8 @@ final class GatewayPortRouter implements HttpRouter {
             List<ResolvedRoute> routes,
             GatewayReferenceResolver references,
             BackendTlsPolicies policies,
-            IntUnaryOperator random) {
+            IntUnaryOperator random,
+            ObjectIsolation<HasMetadata> isolation) {
         var ports = new HashMap<Integer, GatewayPortRouter>();
         for (var listener : gateway.served()) {
             if (listener.isPassthrough()) {
@@ -60,11 +74,22 @@ final class GatewayPortRouter implements HttpRouter {
                     .listeners
                     .put(listener.host(), new HashMap<>());
         }
-        for (var route : routes) {
-            var taken = attachedListeners(route.route(), gateway, references);
-            if (!taken.isEmpty() && route.route().kind() != RouteKind.TLS) {
-                add(route, taken, ports, policies, random);
+        // An invalid listener keeps its hostname, which must not fall to a broader listener.
+        for (var listener : gateway.listeners()) {
+            var port = ports.get(listener.listener().getPort());
+            if (port != null) {
+                port.listeners.putIfAbsent(listener.host(), new HashMap<>());
             }
+        }
+        for (var route : routes) {
+            isolation.run(
+                    route.route().object(),
+                    () -> {
+                        var taken = attachedListeners(route.route(), gateway, references);
+                        if (!taken.isEmpty() && route.route().kind() != RouteKind.TLS) {
+                            add(route, taken, ports, policies, random);
+                        }
+                    });
         }
         ports.values().forEach(GatewayPortRouter::sort);
         return ports;
@@ -95,41 +120,47 @@ final class GatewayPortRouter implements HttpRouter {
             Map<Integer, GatewayPortRouter> ports,
             BackendTlsPolicies policies,
             IntUnaryOperator random) {
-        for (var rule : route.rules()) {
-            var matches =
-                    rule.rule().getMatches().stream()
-                            .map(RequestMatch::of)
-                            .filter(Objects::nonNull)
-                            .toList();
-            for (var hosts : taken) {
-                int number = hosts.listener().listener().getPort();
-                var port = ports.get(number);
-                var names = port == null ? null : port.listeners.get(hosts.listener().host());
-                if (names != null) {
-                    var action =
-                            new HttpRouteRuleAction(
-                                    route.route().kind(), rule, number, policies, random);
-                    var matchActions =
-                            matches.stream().map(match -> new MatchAction(match, action)).toList();
-                    hosts.names()
-                            .forEach(name ->
-                                    names.computeIfAbsent(name, absent -> new ArrayList<>())
-                                            .addAll(matchActions));
+        var targets = new HashMap<Integer, List<HostnameRoutes>>();
+        for (var hosts : taken) {
+            int number = hosts.listener().listener().getPort();
+            var port = ports.get(number);
+            var names = port == null ? null : port.listeners.get(hosts.listener().host());
+            if (names != null) {
+                for (var name : hosts.names()) {
+                    var routes = names.computeIfAbsent(name, _ -> new HostnameRoutes());
+                    routes.namespaces().add(route.route().namespace());
+                    targets.computeIfAbsent(number, _ -> new ArrayList<>()).add(routes);
                 }
             }
         }
+        // A route that fails here keeps its hostnames, and gets none of its rules.
+        targets.forEach((number, all) -> {
+            var matches = matchActions(route, number, policies, random);
+            all.forEach(routes -> routes.matches().addAll(matches));
+        });
+    }
+
+    private static List<MatchAction> matchActions(
+            ResolvedRoute route, int port, BackendTlsPolicies policies, IntUnaryOperator random) {
+        var all = new ArrayList<MatchAction>();
+        for (var rule : route.rules()) {
+            var action =
+                    new HttpRouteRuleAction(route.route().kind(), rule, port, policies, random);
+            rule.rule().getMatches().stream()
+                    .map(RequestMatch::of)
+                    .filter(Objects::nonNull)
+                    .forEach(match ->
+                            all.add(new MatchAction(route.route().namespace(), match, action)));
+        }
+        return all;
     }
 
     /** Sorts the matches by precedence. The sort is stable, so route and rule order breaks ties. */
     private void sort() {
+        var order = Comparator.comparing(MatchAction::match, RequestMatch.ORDER);
         listeners
                 .values()
-                .forEach(names ->
-                        names.values()
-                                .forEach(matchActions ->
-                                        matchActions.sort(
-                                                Comparator.comparing(
-                                                        MatchAction::match, RequestMatch.ORDER))));
+                .forEach(names -> names.values().forEach(routes -> routes.matches().sort(order)));
     }
 
     @Override
@@ -146,10 +177,17 @@ final class GatewayPortRouter implements HttpRouter {
     }
 
     private static RoutingDecision find(
-            IncomingRequest request, List<String> names, Map<String, List<MatchAction>> routes) {
+            IncomingRequest request, List<String> names, Map<String, HostnameRoutes> routes) {
+        Set<String> owners = null;
         for (var name : names) {
-            for (var matchAction : routes.getOrDefault(name, List.of())) {
-                if (matchAction.match().matches(request)) {
+            var found = routes.get(name);
+            if (found == null) {
+                continue;
+            }
+            owners = owners == null ? found.namespaces() : owners;
+            for (var matchAction : found.matches()) {
+                if (owners.contains(matchAction.namespace())
+                        && matchAction.match().matches(request)) {
                     return matchAction.action().apply(request, matchAction.match().path());
                 }
             }

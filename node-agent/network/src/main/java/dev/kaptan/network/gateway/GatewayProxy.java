@@ -22,7 +22,9 @@ import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Serves the cluster's Gateways on this host. It starts watching Gateway API resources only once a
@@ -64,6 +67,7 @@ public final class GatewayProxy implements AutoCloseable {
     private final ServiceProxy serviceProxy;
     private final NetworkPolicyCheck policyCheck;
     private final WarningEventReporter warningEvents;
+    private final ObjectIsolation<HasMetadata> isolation;
     private final Informer<Service> services;
     private final Controller<SyncKey> controller;
     private final Runnable changed = this::enqueue;
@@ -94,6 +98,7 @@ public final class GatewayProxy implements AutoCloseable {
         this.serviceProxy = serviceProxy;
         this.policyCheck = policyCheck;
         this.warningEvents = new WarningEventReporter(events::warning, InstantSource.system());
+        this.isolation = events.skips().isolation();
         this.services = informers.of(Service.class);
         this.controller = controllers.controller("gateway_proxy", 1, syncKey -> sync());
     }
@@ -133,9 +138,11 @@ public final class GatewayProxy implements AutoCloseable {
             return ReconcileResult.retry(); // indefinitely, if the CRDs were deleted
         }
         serve(gatewayInformers, owned);
-        return secrets == null || secrets.synced()
-                ? ReconcileResult.done()
-                : ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
+        boolean complete = isolation.endSync();
+        if (secrets != null && !secrets.synced()) {
+            return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
+        }
+        return complete ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
     private GatewayApiInformers watch() {
@@ -154,43 +161,56 @@ public final class GatewayProxy implements AutoCloseable {
      */
     private void serve(GatewayApiInformers gatewayInformers, Set<String> owned) {
         var references = gatewayInformers.references();
-        var routes =
-                gatewayInformers.routes().stream()
-                        .map(each -> ResolvedRoute.of(each, references))
-                        .toList();
+        var routes = gatewayInformers.routes(references, isolation);
         var plans = new HashMap<String, ResolvedGateway>();
-        for (var gateway : gatewayInformers.gateways()) {
-            if (owned.contains(gateway.getMetadata().getUid())) {
-                plans.put(gateway.getMetadata().getUid(), ResolvedGateway.of(gateway, references));
-            }
-        }
+        isolation.forEach(
+                gatewayInformers.gateways(),
+                gateway -> {
+                    if (owned.contains(gateway.getMetadata().getUid())) {
+                        plans.put(
+                                gateway.getMetadata().getUid(),
+                                ResolvedGateway.of(gateway, references));
+                    }
+                });
         watchSecrets(
                 plans.values().stream()
                         .flatMap(plan -> plan.served().stream())
                         .anyMatch(ResolvedListener::secure));
         var now = ensureRunning();
-        for (var gone : new HashSet<>(now.gateways().keySet())) {
-            var closed = plans.containsKey(gone) ? null : now.gateways().remove(gone);
+        closeAllBut(now, plans.keySet()); // first, because a new Gateway may have an old one's name
+        var policies = gatewayInformers.backendTls();
+        var served = new HashSet<String>();
+        plans.forEach((uid, plan) ->
+                isolation.run(
+                        plan.gateway(),
+                        () -> {
+                            var contents = ports(plan, routes, references, policies);
+                            now.gateways()
+                                    .computeIfAbsent(
+                                            uid,
+                                            _ ->
+                                                    new GatewayListeners(
+                                                            GatewayServiceMetadata.keyOf(
+                                                                    plan.gateway()),
+                                                            now.server(),
+                                                            now.passthroughBackends(),
+                                                            serviceProxy))
+                                    .update(contents);
+                            served.add(uid);
+                        }));
+        // A Gateway that failed is closed too, because its old routes may have been withdrawn.
+        closeAllBut(now, served);
+        warningEvents.endSync();
+        gatewayInformers.endSync(); // a ConfigMap that appears later causes another sync
+    }
+
+    private static void closeAllBut(ActiveProxy proxy, Set<String> uids) {
+        for (var uid : List.copyOf(proxy.gateways().keySet())) {
+            var closed = uids.contains(uid) ? null : proxy.gateways().remove(uid);
             if (closed != null) {
                 closed.close();
             }
         }
-        var policies = gatewayInformers.backendTls();
-        plans.forEach((uid, plan) -> {
-            var contents = ports(plan, routes, references, policies);
-            now.gateways()
-                    .computeIfAbsent(
-                            uid,
-                            absent ->
-                                    new GatewayListeners(
-                                            GatewayServiceMetadata.keyOf(plan.gateway()),
-                                            now.server(),
-                                            now.passthroughBackends(),
-                                            serviceProxy))
-                    .update(contents);
-        });
-        warningEvents.endSync();
-        gatewayInformers.endSync(); // a ConfigMap that appears later causes another sync
     }
 
     private Map<Integer, GatewayListeners.PortConfig> ports(
@@ -200,19 +220,27 @@ public final class GatewayProxy implements AutoCloseable {
             BackendTlsPolicies policies) {
         IntUnaryOperator random = bound -> ThreadLocalRandom.current().nextInt(bound);
         var ports = new HashMap<Integer, GatewayListeners.PortConfig>();
-        GatewayPortRouter.of(plan, routes, references, policies, random)
+        GatewayPortRouter.of(plan, routes, references, policies, random, isolation)
                 .forEach((port, router) -> {
                     var identities = identities(plan, port);
                     ports.put(
                             port,
                             identities == null
                                     ? new GatewayListeners.PortConfig.Http(router)
-                                    : new GatewayListeners.PortConfig.Https(router, identities));
+                                    : new GatewayListeners.PortConfig.Https(
+                                            router, identities, hostnames(plan, port)));
                 });
-        TlsPortRouter.of(plan, routes, references, random)
+        TlsPortRouter.of(plan, routes, references, random, isolation)
                 .forEach((port, router) ->
                         ports.put(port, new GatewayListeners.PortConfig.Passthrough(router)));
         return ports;
+    }
+
+    private static Set<String> hostnames(ResolvedGateway plan, int port) {
+        return plan.listeners().stream()
+                .filter(each -> each.listener().getPort() == port)
+                .map(ResolvedListener::host)
+                .collect(Collectors.toSet());
     }
 
     private void watchSecrets(boolean desired) {

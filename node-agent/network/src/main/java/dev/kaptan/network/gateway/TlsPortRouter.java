@@ -4,10 +4,12 @@ import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedRoute;
-import dev.kaptan.client.gateway.ResolvedRouteRule;
 import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.ServiceBackend;
 import dev.kaptan.network.passthrough.ServerNameRouter;
+import dev.kaptan.service.ObjectIsolation;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,8 @@ import java.util.function.IntUnaryOperator;
  */
 final class TlsPortRouter implements ServerNameRouter {
 
-    /** The rules by listener hostname and then by route hostname. */
-    private final Map<String, Map<String, ResolvedRouteRule>> listeners = new HashMap<>();
+    /** The routes by listener hostname and then by route hostname. */
+    private final Map<String, Map<String, ResolvedRoute>> listeners = new HashMap<>();
 
     private final IntUnaryOperator random;
 
@@ -43,12 +45,13 @@ final class TlsPortRouter implements ServerNameRouter {
             ResolvedGateway gateway,
             List<ResolvedRoute> routes,
             GatewayReferenceResolver references,
-            IntUnaryOperator random) {
+            IntUnaryOperator random,
+            ObjectIsolation<HasMetadata> isolation) {
         var ports = new HashMap<Integer, TlsPortRouter>();
-        var rules = new HashMap<String, Map<String, ResolvedRouteRule>>();
+        var rules = new HashMap<String, Map<String, ResolvedRoute>>();
         for (var listener : gateway.served()) {
             if (listener.isPassthrough()) {
-                var byHost = new HashMap<String, ResolvedRouteRule>();
+                var byHost = new HashMap<String, ResolvedRoute>();
                 rules.put(listener.listener().getName(), byHost);
                 ports.computeIfAbsent(
                                 listener.listener().getPort(), absent -> new TlsPortRouter(random))
@@ -56,20 +59,29 @@ final class TlsPortRouter implements ServerNameRouter {
                         .put(listener.host(), byHost);
             }
         }
-        routes.stream()
-                .filter(route -> route.route().kind() == RouteKind.TLS && !route.rules().isEmpty())
-                .forEach(route -> {
-                    for (var hosts :
-                            GatewayPortRouter.attachedListeners(
-                                    route.route(), gateway, references)) {
-                        var byHost = rules.get(hosts.listener().listener().getName());
-                        if (byHost != null) {
-                            hosts.names()
-                                    .forEach(name ->
-                                            byHost.putIfAbsent(name, route.rules().getFirst()));
-                        }
-                    }
-                });
+        // An invalid listener keeps its hostname, which must not fall to a broader listener.
+        for (var listener : gateway.listeners()) {
+            var port = ports.get(listener.listener().getPort());
+            if (port != null) {
+                port.listeners.putIfAbsent(listener.host(), Map.of());
+            }
+        }
+        for (var route : routes) {
+            if (route.route().kind() == RouteKind.TLS) {
+                isolation.run(
+                        route.route().object(),
+                        () -> {
+                            for (var hosts :
+                                    GatewayPortRouter.attachedListeners(
+                                            route.route(), gateway, references)) {
+                                var byHost = rules.get(hosts.listener().listener().getName());
+                                if (byHost != null) {
+                                    hosts.names().forEach(name -> byHost.putIfAbsent(name, route));
+                                }
+                            }
+                        });
+            }
+        }
         return ports;
     }
 
@@ -77,8 +89,11 @@ final class TlsPortRouter implements ServerNameRouter {
     public @Nullable ServiceBackend route(String serverName) {
         var names = HostnameMatcher.patternsMatching(serverName);
         var rules = first(listeners, names);
-        var rule = rules == null ? null : first(rules, names);
-        var backend = rule == null ? null : rule.chooseBackend(random);
+        var route = rules == null ? null : first(rules, names);
+        var backend =
+                route == null || route.rules().isEmpty()
+                        ? null
+                        : route.rules().getFirst().chooseBackend(random);
         return backend == null || backend.problem() != null
                 ? null
                 : new ServiceBackend(backend.service(), null, backend.port());

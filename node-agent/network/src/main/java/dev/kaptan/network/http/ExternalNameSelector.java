@@ -69,6 +69,8 @@ public final class ExternalNameSelector implements BackendSelector {
     private @Nullable ObjectKey clusterService(String host) {
         var parts = SERVICE_NAME.matcher(host);
         var key = parts.matches() ? new ObjectKey(parts.group(2), parts.group(1)) : null;
-        return key == null || services.apply(key) == null ? null : key;
+        // The host's resolver must not supply an address for a Service that is missing.
+        boolean internal = host.endsWith(".svc") || host.endsWith(".svc.cluster.local");
+        return key == null || (!internal && services.apply(key) == null) ? null : key;
     }
 }

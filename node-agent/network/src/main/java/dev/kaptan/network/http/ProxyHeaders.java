@@ -40,7 +40,13 @@ final class ProxyHeaders {
                     FORWARDED_PROTO,
                     FORWARDED_PORT,
                     REAL_IP,
-                    FORWARDED);
+                    FORWARDED,
+                    AsciiString.cached("X-Forwarded-Scheme"),
+                    AsciiString.cached("X-Scheme"),
+                    AsciiString.cached("X-Original-Forwarded-For"),
+                    AsciiString.cached("X-Original-Forwarded-Host"),
+                    // CGI-style servers turn it into the variable HTTP_PROXY.
+                    AsciiString.cached("Proxy"));
 
     /** RFC 9110, section 7.6.1. The proxy handles {@code Expect} itself, as nginx does. */
     private static final AsciiString[] HOP_BY_HOP = {

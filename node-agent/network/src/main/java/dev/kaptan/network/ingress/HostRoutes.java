@@ -4,7 +4,9 @@ import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.PathRule;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,7 +52,8 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
      *
      * @param rules oldest Ingress first
      */
-    static HostRoutes of(List<Rule> rules, IngressProblems problems) {
+    static HostRoutes of(
+            List<Rule> rules, IngressProblems problems, ObjectIsolation<HasMetadata> isolation) {
         var regex = namespaces(rules, rule -> rule.paths().stream().anyMatch(rule::isRegex));
         var closed =
                 namespaces(
@@ -64,10 +68,18 @@ record HostRoutes(List<IngressRoute> paths, @Nullable IngressRoute otherwise, lo
             for (var each : rule.paths()) {
                 var backend = target(rule.namespace(), each.getBackend());
                 if (backend != null) {
-                    var path =
-                            regex.contains(rule.namespace())
-                                    ? regexPath(rule, each, problems)
-                                    : plainPath(rule, each);
+                    IngressPath path =
+                            Objects.requireNonNullElseGet(
+                                    isolation.call(
+                                            rule.ingress(),
+                                            () ->
+                                                    regex.contains(rule.namespace())
+                                                            ? regexPath(rule, each, problems)
+                                                            : plainPath(rule, each)),
+                                    () ->
+                                            IngressPath.Invalid.of(
+                                                    sourceOf(each),
+                                                    rule.options().restrictsAccess()));
                     paths.add(
                             new IngressRoute(
                                     sourceOf(each),

@@ -6,7 +6,9 @@ import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 
@@ -14,19 +16,26 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * The TLS certificates that Ingresses reference. Secrets are watched only while an Ingress
- * references one. A listed host without a usable Secret gets the default certificate.
+ * references one. A listed host without a usable Secret gets a self-signed certificate, never one
+ * of another namespace.
  */
 final class IngressCertificates {
 
     private final @Nullable TlsSecretCache secrets;
     private final Runnable changed;
+    private final ObjectIsolation<HasMetadata> isolation;
     private volatile Map<String, TlsCertificate> identities = Map.of();
+
+    /** Whether a request host is listed under {@code spec.tls} by the namespace that owns it. */
+    private volatile Predicate<String> covered = _ -> false;
 
     /**
      * Creates an empty set of certificates.
@@ -34,7 +43,11 @@ final class IngressCertificates {
      * @param secrets the TLS Secrets, or null if this host may not read them
      * @param changed called when a Secret changes, so that the caller runs {@link #update}
      */
-    IngressCertificates(@Nullable TlsSecretCache secrets, Runnable changed) {
+    IngressCertificates(
+            @Nullable TlsSecretCache secrets,
+            Runnable changed,
+            ObjectIsolation<HasMetadata> isolation) {
+        this.isolation = isolation;
         this.secrets = secrets;
         this.changed = changed;
     }
@@ -63,34 +76,41 @@ final class IngressCertificates {
         } else {
             secrets.subscribe(changed);
         }
+        var cache = secrets;
         var found = new ArrayList<CertificateCandidate<TlsCertificate>>();
         var listed = new ArrayList<CertificateCandidate<IngressTLS>>();
         for (var ingress : named) {
             for (var tls : ingress.getSpec().getTls()) {
                 listed.addAll(candidates(ingress, tls, tls));
-                var certificate = load(ingress, tls, secrets, problems);
+                var certificate =
+                        isolation.call(ingress, () -> load(ingress, tls, cache, problems));
                 if (certificate != null) {
                     found.addAll(candidates(ingress, tls, certificate));
                 }
             }
         }
         var chosen = new HashMap<>(owners.certificates(found));
-        var fallback = chosen.get(IngressRouter.ANY);
         if (secrets.synced()) {
-            for (var host : owners.certificates(listed).keySet()) {
-                chosen.computeIfAbsent(
-                        host,
-                        absent -> fallback == null ? SelfSignedCertificate.INSTANCE : fallback);
+            owners.certificates(listed)
+                    .keySet()
+                    .forEach(host ->
+                            chosen.computeIfAbsent(host, _ -> SelfSignedCertificate.INSTANCE));
+        }
+        var secured = new HashSet<>(chosen.keySet());
+        secured.remove(IngressRouter.ANY);
+        // Any broader certificate for the remaining hosts belongs to another namespace.
+        for (var host : owners.namespaces().keySet()) {
+            if (IngressRouter.hosts(host).stream().anyMatch(chosen::containsKey)) {
+                chosen.computeIfAbsent(host, _ -> SelfSignedCertificate.INSTANCE);
             }
         }
         identities = Map.copyOf(chosen);
+        covered = host -> secured.contains(owners.ownedHostOf(host));
     }
 
     /** Returns whether a request host is listed under {@code spec.tls}. */
     boolean covers(String host) {
-        var known = identities;
-        return IngressRouter.hosts(host).stream()
-                .anyMatch(name -> !name.equals(IngressRouter.ANY) && known.containsKey(name));
+        return covered.test(host);
     }
 
     /** Returns whether the Secret informer has synced or is not needed. */

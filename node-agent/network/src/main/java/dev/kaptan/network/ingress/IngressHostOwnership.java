@@ -59,6 +59,19 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
                 .map(IngressHostOwnership::normalized);
     }
 
+    /**
+     * Returns the most specific owned host that matches a request host, or {@link
+     * IngressRouter#ANY}.
+     */
+    String ownedHostOf(String requestHost) {
+        for (var name : IngressRouter.hosts(requestHost)) {
+            if (namespaces.containsKey(name)) {
+                return name;
+            }
+        }
+        return IngressRouter.ANY;
+    }
+
     /** Returns whether the Ingress may serve a normalized host. */
     boolean allows(Ingress ingress, String host) {
         var owner = namespaces.get(host);
@@ -78,8 +91,8 @@ record IngressHostOwnership(List<Ingress> ingresses, Map<String, String> namespa
     }
 
     /**
-     * Chooses each host's certificate from the namespace that owns the host. The default
-     * certificate comes from the oldest TLS entry that lists no hosts.
+     * Chooses each host's certificate from the namespace that owns the host. The certificate for
+     * hosts without an owner comes from the oldest TLS entry that lists no hosts.
      *
      * @param offered the candidates, oldest Ingress first
      */

@@ -8,6 +8,7 @@ import dev.kaptan.network.http.ProxyTimeouts;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,11 @@ record IngressOptions(
         boolean regex,
         @Nullable RewriteTarget rewrite,
         boolean canary,
+        RequestHeaderRules requestHeaders,
         ForwardOptions forwarding) {
+
+    /** The options of an Ingress whose annotations could not be read. */
+    static final IngressOptions REFUSED = refused();
 
     /** Which requests get an error because a restriction cannot be enforced. */
     enum Refusal {
@@ -58,6 +63,8 @@ record IngressOptions(
         var rewrite = annotations.essential("rewrite-target", RewriteTarget::new);
         boolean canary = isCanary(annotations);
         var forwarding = forwarding(annotations);
+        var requestHeaders =
+                RequestHeaderRules.of(annotations, auth != null, IngressClasses.isNginx(ingress));
         boolean hostWide = UnsupportedAnnotations.report(annotations);
         var refusal =
                 hostWide
@@ -71,7 +78,25 @@ record IngressOptions(
                 regex,
                 rewrite == null || rewrite.template().isEmpty() ? null : rewrite,
                 canary,
+                requestHeaders,
                 forwarding);
+    }
+
+    private static IngressOptions refused() {
+        var none =
+                new NginxAnnotations(
+                        new IngressBuilder().withNewMetadata().endMetadata().build(),
+                        (_, _, _) -> {});
+        return new IngressOptions(
+                Refusal.WHOLE_HOSTS,
+                SourceRanges.of(none),
+                null,
+                HttpsRedirect.of(none, false),
+                false,
+                null,
+                false,
+                RequestHeaderRules.NONE,
+                ForwardOptions.DEFAULTS);
     }
 
     /** Returns the rewrite for a path. ingress-nginx does not rewrite a path to itself. */
@@ -80,7 +105,10 @@ record IngressOptions(
     }
 
     boolean restrictsAccess() {
-        return refusal != Refusal.NONE || auth != null || !sources.isOpen();
+        return refusal != Refusal.NONE
+                || auth != null
+                || !sources.isOpen()
+                || !requestHeaders.headers().isEmpty();
     }
 
     private static boolean isCanary(NginxAnnotations annotations) {

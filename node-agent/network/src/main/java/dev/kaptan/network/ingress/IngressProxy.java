@@ -23,7 +23,9 @@ import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +70,7 @@ public final class IngressProxy implements AutoCloseable {
     private final IngressCertificates certificates;
     private final @Nullable ReferencedObjects<Secret> authSecrets;
     private final WarningEventReporter warningEvents;
+    private final ObjectIsolation<HasMetadata> isolation;
     private final ServiceProxy serviceProxy;
     private final NetworkPolicyCheck policyCheck;
     private final Informer<Ingress> ingresses;
@@ -103,11 +107,12 @@ public final class IngressProxy implements AutoCloseable {
             NetworkPolicyCheck policyCheck) {
         this.informers = informers;
         this.warningEvents = new WarningEventReporter(events::warning, InstantSource.system());
+        this.isolation = events.skips().isolation();
         this.serviceProxy = serviceProxy;
         this.policyCheck = policyCheck;
         this.ingresses = informers.of(Ingress.class);
         this.controller = controllers.controller("ingress_proxy", 1, syncKey -> sync());
-        this.certificates = new IngressCertificates(secrets, this::enqueue);
+        this.certificates = new IngressCertificates(secrets, this::enqueue, isolation);
         this.authSecrets = secrets == null ? null : secrets.otherSecrets(this::enqueue);
     }
 
@@ -134,17 +139,21 @@ public final class IngressProxy implements AutoCloseable {
             return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
         var classes = watches.classes().store().list();
-        var served =
-                ingresses.store().list().stream()
-                        .filter(each -> IngressClasses.isServed(each, classes))
-                        .toList();
+        var served = new ArrayList<Ingress>();
+        isolation.forEach(
+                ingresses.store().list(),
+                each -> {
+                    if (IngressClasses.isServed(each, classes)) {
+                        served.add(each);
+                    }
+                });
         if (served.isEmpty()) {
             stop();
             return ReconcileResult.done();
         }
         externalNames = IngressBackendValidator.allowExternalNames(classes);
         var owners = IngressHostOwnership.of(served);
-        routes = IngressRouter.of(owners, this::authSecret, this::report);
+        routes = IngressRouter.of(owners, this::authSecret, this::report, isolation);
         releaseAuthSecrets();
         if (server == null) {
             server =
@@ -157,15 +166,20 @@ public final class IngressProxy implements AutoCloseable {
         certificates.update(
                 owners,
                 (ingress, message) -> warningEvents.add(ingress, "BadCertificate", message));
-        reportConflicts(owners);
-        validateBackends(served, watches.services().store()::get);
+        isolation.forEach(served, each -> reportConflicts(each, owners));
+        var backends = new HashSet<ObjectKey>();
+        isolation.forEach(
+                served, each -> validateBackends(each, watches.services().store()::get, backends));
+        backendServices = Set.copyOf(backends);
+        boolean complete = isolation.endSync();
         boolean hasWarnings = warningEvents.endSync();
         if (!certificates.synced()) {
             return ReconcileResult.requeueAfter(SYNC_POLL_INTERVAL);
         }
-        return hasWarnings
-                ? ReconcileResult.requeueAfter(WarningEventReporter.GRACE_PERIOD)
-                : ReconcileResult.done();
+        if (hasWarnings) {
+            return ReconcileResult.requeueAfter(WarningEventReporter.GRACE_PERIOD);
+        }
+        return complete ? ReconcileResult.done() : ReconcileResult.retry();
     }
 
     private Secret authSecret(ObjectKey key) {
@@ -194,36 +208,31 @@ public final class IngressProxy implements AutoCloseable {
         }
     }
 
-    private void reportConflicts(IngressHostOwnership owners) {
-        for (var ingress : owners.ingresses()) {
-            var hosts = owners.conflicts(ingress);
-            if (!hosts.isEmpty()) {
-                warningEvents.add(
-                        ingress,
-                        "HostConflict",
-                        "rules and certificates for %s are ignored: an older Ingress of another namespace has the same host"
-                                .formatted(String.join(", ", hosts)));
-            }
+    private void reportConflicts(Ingress ingress, IngressHostOwnership owners) {
+        var hosts = owners.conflicts(ingress);
+        if (!hosts.isEmpty()) {
+            warningEvents.add(
+                    ingress,
+                    "HostConflict",
+                    "rules and certificates for %s are ignored: an older Ingress of another namespace has the same host"
+                            .formatted(String.join(", ", hosts)));
         }
     }
 
+    /** Reports the Ingress's unusable backends, and adds the Services of all to {@code used}. */
     private void validateBackends(
-            List<Ingress> served, Function<ObjectKey, @Nullable Service> services) {
-        var leading = new HashSet<ObjectKey>();
-        for (var ingress : served) {
-            for (var backend : IngressBackendValidator.backends(ingress)) {
-                var service = IngressBackendValidator.serviceOf(ingress, backend);
-                if (service != null) {
-                    leading.add(service);
-                }
-                var problem =
-                        IngressBackendValidator.validate(ingress, backend, services, externalNames);
-                if (problem != null) {
-                    warningEvents.addIfPersistent(ingress, "BadBackend", problem);
-                }
+            Ingress ingress, Function<ObjectKey, @Nullable Service> services, Set<ObjectKey> used) {
+        for (var backend : IngressBackendValidator.backends(ingress)) {
+            var service = IngressBackendValidator.serviceOf(ingress, backend);
+            if (service != null) {
+                used.add(service);
+            }
+            var problem =
+                    IngressBackendValidator.validate(ingress, backend, services, externalNames);
+            if (problem != null) {
+                warningEvents.addIfPersistent(ingress, "BadBackend", problem);
             }
         }
-        backendServices = Set.copyOf(leading);
     }
 
     private IngressInformers watch() {

@@ -6,6 +6,8 @@ import dev.kaptan.network.http.ServiceBackend;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.Predicate;
 
 /**
@@ -55,13 +57,21 @@ record IngressRoute(
     private RoutingDecision forward(IncomingRequest request) {
         var rewrite = options.rewriteOf(source);
         if (rewrite == null || !(path instanceof IngressPath.Regex regex)) {
-            return RoutingDecision.forwardTo(backend, options.forwarding());
+            return forwardTo(request, null);
         }
         var target = rewrite.apply(request, regex.groups(request.path()));
         return rewrite.isRedirect()
                 ? new RoutingDecision.Redirect(
                         HttpResponseStatus.FOUND.code(), target, headers -> {})
-                : new RoutingDecision.Forward(
-                        backend, target, headers -> {}, headers -> {}, options.forwarding());
+                : forwardTo(request, target);
+    }
+
+    private RoutingDecision forwardTo(IncomingRequest request, @Nullable String target) {
+        return new RoutingDecision.Forward(
+                backend,
+                target,
+                headers -> options.requestHeaders().apply(request, headers),
+                _ -> {},
+                options.forwarding());
     }
 }

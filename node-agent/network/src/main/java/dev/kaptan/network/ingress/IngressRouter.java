@@ -3,7 +3,9 @@ package dev.kaptan.network.ingress;
 import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.service.ObjectIsolation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -22,11 +24,13 @@ import java.util.function.Predicate;
 /**
  * Selects the route for a request by the Ingress API's rules: most specific host, then longest
  * path, then exact before prefix. The oldest Ingress wins between equal rules. Only the namespace
- * that {@linkplain IngressHostOwnership owns} a host can serve it. Immutable.
+ * that {@linkplain IngressHostOwnership owns} a host can serve it, also with its wildcard rules,
+ * hostless rules and default backends. Immutable.
  */
 final class IngressRouter {
 
-    static final IngressRouter NONE = new IngressRouter(Map.of());
+    static final IngressRouter NONE =
+            new IngressRouter(IngressHostOwnership.of(List.of()), Map.of());
 
     /** The host of a rule that names none, which matches every request host. */
     static final String ANY = "";
@@ -37,9 +41,18 @@ final class IngressRouter {
     /** nginx's limit on the request line. It bounds the time that a regular expression takes. */
     private static final int MAX_REGEX_INPUT = 8192;
 
-    private final Map<String, HostRoutes> routes;
+    /**
+     * The rules for a host.
+     *
+     * @param namespace null for the hostless rules of all namespaces
+     */
+    private record Scope(@Nullable String namespace, String host) {}
 
-    private IngressRouter(Map<String, HostRoutes> routes) {
+    private final IngressHostOwnership owners;
+    private final Map<Scope, HostRoutes> routes;
+
+    private IngressRouter(IngressHostOwnership owners, Map<Scope, HostRoutes> routes) {
+        this.owners = owners;
         this.routes = routes;
     }
 
@@ -51,21 +64,44 @@ final class IngressRouter {
     static IngressRouter of(
             IngressHostOwnership owners,
             Function<ObjectKey, Secret> secrets,
-            IngressProblems problems) {
-        var rules = new HashMap<String, List<HostRoutes.Rule>>();
-        for (var ingress : owners.ingresses()) {
-            var options = IngressOptions.of(ingress, secrets, problems);
-            pathsByHost(ingress)
-                    .forEach((host, paths) -> {
-                        if (!options.canary() && owners.allows(ingress, host)) {
-                            rules.computeIfAbsent(host, absent -> new ArrayList<>())
-                                    .add(new HostRoutes.Rule(ingress, options, paths));
-                        }
-                    });
-        }
-        var routes = new HashMap<String, HostRoutes>();
-        rules.forEach((host, each) -> routes.put(host, HostRoutes.of(each, problems)));
-        return new IngressRouter(routes);
+            IngressProblems problems,
+            ObjectIsolation<HasMetadata> isolation) {
+        var rules = new HashMap<Scope, List<HostRoutes.Rule>>();
+        isolation.forEach(
+                owners.ingresses(),
+                ingress -> {
+                    var options =
+                            Objects.requireNonNullElse(
+                                    isolation.call(
+                                            ingress,
+                                            () -> IngressOptions.of(ingress, secrets, problems)),
+                                    IngressOptions.REFUSED);
+                    pathsByHost(ingress)
+                            .forEach((host, paths) -> {
+                                if (!options.canary() && owners.allows(ingress, host)) {
+                                    var rule = new HostRoutes.Rule(ingress, options, paths);
+                                    scopes(rule.namespace(), host)
+                                            .forEach(scope ->
+                                                    rules.computeIfAbsent(
+                                                                    scope, _ -> new ArrayList<>())
+                                                            .add(rule));
+                                }
+                            });
+                });
+        var routes = new HashMap<Scope, HostRoutes>();
+        rules.forEach((scope, each) ->
+                routes.put(
+                        scope,
+                        HostRoutes.of(
+                                each,
+                                scope.namespace() == null ? (_, _, _) -> {} : problems,
+                                isolation)));
+        return new IngressRouter(owners, routes);
+    }
+
+    private static List<Scope> scopes(String namespace, String host) {
+        var own = new Scope(namespace, host);
+        return host.equals(ANY) ? List.of(own, new Scope(null, ANY)) : List.of(own);
     }
 
     private static Map<String, List<HTTPIngressPath>> pathsByHost(Ingress ingress) {
@@ -105,9 +141,10 @@ final class IngressRouter {
     }
 
     private List<HostRoutes> candidates(String host) {
+        var owner = owners.namespaces().get(owners.ownedHostOf(host));
         var candidates = new ArrayList<HostRoutes>();
         for (var name : hosts(host)) {
-            var found = routes.get(name);
+            var found = routes.get(new Scope(owner, name));
             if (found != null) {
                 candidates.add(found);
             }
@@ -145,24 +182,13 @@ final class IngressRouter {
         IngressRoute fallback = null;
         for (var host : candidates) {
             for (var each : host.paths()) {
-                if (mayPrecede(each, fallback) && each.path().matches(path)) {
+                if (each.path().matches(path)) {
                     return each;
                 }
             }
             fallback = fallback == null ? host.otherwise() : fallback;
         }
         return fallback;
-    }
-
-    /**
-     * Returns whether a matching rule may override the default backend of a more specific host.
-     * Both must be in the same namespace.
-     */
-    private static boolean mayPrecede(IngressRoute route, @Nullable IngressRoute fallback) {
-        return fallback == null
-                || Objects.equals(
-                        fallback.backend().service().namespace(),
-                        route.backend().service().namespace());
     }
 
     /**

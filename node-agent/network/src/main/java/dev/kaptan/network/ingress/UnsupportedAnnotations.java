@@ -3,7 +3,6 @@ package dev.kaptan.network.ingress;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reports the nginx annotations that the proxy does not implement, and refuses the requests of an
@@ -16,16 +15,17 @@ final class UnsupportedAnnotations {
             List.of(NginxAnnotations.PREFIX, "ingress.kubernetes.io/", "nginx.org/", "nginx.com/");
 
     private static final Pattern RESTRICTING =
-            Pattern.compile("auth-.*|basic-auth-secret|jwt-key|policies|.*-source-range");
+            Pattern.compile(
+                    "auth-.*|basic-auth-secret|jwt-key|policies|.*-source-range|proxy-set-headers");
 
     /** The annotations that ingress-nginx applies to all Ingresses of a host. */
     private static final Pattern HOST_WIDE = Pattern.compile("auth-tls-.*|server-snippets?");
 
-    /** The nginx directives that cannot refuse a request. */
+    /** The nginx directives that neither refuse a request nor change its headers. */
     private static final Pattern HARMLESS_DIRECTIVE =
             Pattern.compile(
-                    "(?:add_header|more_set_headers|more_clear_headers|proxy_set_header|proxy_hide_header"
-                        + "|expires|gzip\\w*|\\w+_timeout|\\w*buffer\\w*|proxy_http_version)\\s[^{}]*");
+                    "(?:add_header|more_set_headers|more_clear_headers|proxy_hide_header"
+                            + "|expires|gzip\\w*|\\w+_timeout|\\w*buffer\\w*|proxy_http_version)");
 
     private UnsupportedAnnotations() {}
 
@@ -38,7 +38,7 @@ final class UnsupportedAnnotations {
                 continue;
             }
             var name = key.substring(key.indexOf('/') + 1);
-            if (restricts(name, entry.getValue().strip(), annotations.unread())) {
+            if (restricts(key, name, entry.getValue().strip(), annotations.unread())) {
                 annotations.refuse(
                         IngressProblems.UNSUPPORTED_ANNOTATION,
                         key + " is not supported and may restrict access");
@@ -46,48 +46,31 @@ final class UnsupportedAnnotations {
             } else {
                 annotations.warn(
                         IngressProblems.UNSUPPORTED_ANNOTATION,
-                        key + " is not supported and has no effect");
+                        key
+                                + (name.contains("snippet")
+                                        ? " has directives that are not supported and have no"
+                                                + " effect"
+                                        : " is not supported and has no effect"));
             }
         }
         return hostWide;
     }
 
-    private static boolean restricts(String name, String value, Map<String, String> all) {
+    private static boolean restricts(
+            String key, String name, String value, Map<String, String> all) {
         if (name.startsWith("auth-tls-")) {
             return !"off".equals(all.get(NginxAnnotations.PREFIX + "auth-tls-verify-client"));
         }
         if (name.contains("snippet")) {
-            return !statements(value).stream().allMatch(HARMLESS_DIRECTIVE.asMatchPredicate());
+            var directives = NginxSnippet.directives(value);
+            return directives == null
+                    || !directives.stream()
+                            .allMatch(words ->
+                                    HARMLESS_DIRECTIVE.matcher(words.getFirst()).matches()
+                                            || RequestHeaderRules.applies(key, words));
         }
         return name.equals("proxy-ssl-verify")
                 ? !value.equals("off")
                 : !value.isEmpty() && RESTRICTING.matcher(name).matches();
-    }
-
-    /** Splits nginx configuration into statements, without comments and quoted text. */
-    private static List<String> statements(String text) {
-        var snippet = text + "\n";
-        var plain = new StringBuilder();
-        for (int at = 0; at < snippet.length(); at++) {
-            char c = snippet.charAt(at);
-            boolean startsWord = at == 0 || " \t\r\n;".indexOf(snippet.charAt(at - 1)) >= 0;
-            int end =
-                    !startsWord
-                            ? at
-                            : switch (c) {
-                                case '#' -> snippet.indexOf('\n', at);
-                                case '"', '\'' -> snippet.indexOf(c, at + 1);
-                                default -> at;
-                            };
-            if (end < 0 || snippet.substring(at, Math.max(end, at + 1)).contains("\\")) {
-                return List.of(snippet.substring(at, at + 1)); // not understood, so not harmless
-            }
-            plain.append(c == '#' && startsWord ? ' ' : c);
-            at = end;
-        }
-        return Stream.of(plain.toString().split(";"))
-                .map(String::strip)
-                .filter(each -> !each.isEmpty())
-                .toList();
     }
 }

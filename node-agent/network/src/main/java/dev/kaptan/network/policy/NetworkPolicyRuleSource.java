@@ -10,6 +10,7 @@ import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.ProxySettings;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -80,6 +81,9 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
 
     /** The results of {@link #allows} since the last change. Written only under the lock. */
     private final Map<PodPort, Boolean> proxyVerdicts = new ConcurrentHashMap<>();
+
+    private final ObjectIsolation<String> isolation =
+            ObjectIsolation.logging("In the NetworkPolicy rules,");
 
     private volatile Runnable wake = () -> {};
 
@@ -256,15 +260,25 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
         }
         changedNamespaces.forEach(name -> {
             var namespace = watched.namespaces().store().get(null, name);
-            planner.updateNamespace(
-                    name, namespace == null ? null : namespace.getMetadata().getLabels());
+            isolation.run(
+                    "Namespace " + name,
+                    () ->
+                            planner.updateNamespace(
+                                    name,
+                                    namespace == null
+                                            ? null
+                                            : namespace.getMetadata().getLabels()));
         });
         changedNamespaces.clear();
         expireStartingPods(watched);
-        changedPods.forEach(
-                key -> planner.updatePod(key, facts(key, watched.pods().store().get(key))));
+        changedPods.forEach(key ->
+                isolation.run(
+                        "Pod " + key,
+                        () -> planner.updatePod(key, facts(key, watched.pods().store().get(key)))));
         changedPods.clear();
-        changedPolicies.forEach(planner::updatePolicy);
+        changedPolicies.forEach((key, policy) ->
+                isolation.run("NetworkPolicy " + key, () -> planner.updatePolicy(key, policy)));
+        isolation.endSync();
         changedPolicies.clear();
         var changes = planner.drainChanges();
         if (planner.isEmpty() && policies.store().size() == 0) {

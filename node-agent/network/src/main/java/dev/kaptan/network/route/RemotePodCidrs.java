@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The Pod CIDRs of other hosts.
@@ -67,7 +68,7 @@ record RemotePodCidrs(Map<String, String> addresses) {
                 ? ""
                 : node.getStatus().getAddresses().stream()
                         .filter(each -> "InternalIP".equals(each.getType()))
-                        .map(each -> each.getAddress())
+                        .flatMap(each -> Stream.ofNullable(each.getAddress()))
                         .findFirst()
                         .orElse("");
     }

@@ -60,7 +60,9 @@ class DnsConfigTest {
                     Corefile            | .:53 {}                              | supported keys
                     """)
     void anInvalidPartIsReportedAndIgnored(String key, String value, String problem) {
-        assertThat(parse(Map.of(key, value))).isEqualTo(parse(Map.of()));
+        var config = parse(Map.of(key, value));
+        assertThat(config.hosts()).isEqualTo(parse(Map.of()).hosts());
+        assertThat(config.servers().values()).allMatch(List::isEmpty);
         assertThat(problems).singleElement().asString().startsWith(key).contains(problem);
     }
 
@@ -74,6 +76,8 @@ class DnsConfigTest {
                                 "hosts", "nonsense\n192.0.2.9 db.example # the database"));
 
         assertThat(config.serversFor(DnsRecords.name("good.example"))).hasSize(1);
+        assertThat(config.serversFor(DnsRecords.name("a.bad.example"))).isEmpty();
+        assertThat(config.serversFor(DnsRecords.name("other.example"))).isNull();
         assertThat(config.hosts().resolve(DnsRecords.name("db.example"), Type.A).records())
                 .extracting(Record::rdataToString)
                 .containsExactly("192.0.2.9");

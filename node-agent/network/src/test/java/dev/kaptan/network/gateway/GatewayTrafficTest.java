@@ -12,6 +12,7 @@ import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -165,7 +166,8 @@ class GatewayTrafficTest {
                         plans,
                         references,
                         new BackendTlsPolicies(List.of(), key -> null),
-                        bound -> bound - 1);
+                        bound -> bound - 1,
+                        ObjectIsolation.logging("test"));
         return proxy.open(ports.get(8080), null);
     }
 

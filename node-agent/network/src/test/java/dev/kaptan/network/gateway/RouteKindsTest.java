@@ -11,6 +11,7 @@ import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.BackendTls;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
@@ -200,7 +201,12 @@ class RouteKindsTest {
         tls("any", "missing", "gone.org");
         http("rules: [{matches: [{}], backendRefs: [{name: web, port: 80}]}]");
         var backend =
-                TlsPortRouter.of(gateway(), resolved(), REFERENCES, bound -> 0)
+                TlsPortRouter.of(
+                                gateway(),
+                                resolved(),
+                                REFERENCES,
+                                bound -> 0,
+                                ObjectIsolation.logging("test"))
                         .get(1)
                         .route(serverName);
         assertThat(backend == null ? null : backend.service().name()).isEqualTo(expected);
@@ -268,7 +274,8 @@ class RouteKindsTest {
                 resolved(),
                 REFERENCES,
                 new BackendTlsPolicies(policies, key -> null),
-                bound -> bound - 1);
+                bound -> bound - 1,
+                ObjectIsolation.logging("test"));
     }
 
     private RoutingDecision decide(String host, String path, String fields) {

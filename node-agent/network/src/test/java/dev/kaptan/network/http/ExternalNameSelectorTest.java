@@ -49,6 +49,7 @@ class ExternalNameSelectorTest {
                     shop.example            | [{name: rpc, port: 90, appProtocol: grpc}]          | rpc | shop.example 90 H2C
                     shop.example            | []                                                  | rpc | none
                     web.b.svc.cluster.local | [{port: 80, targetPort: 81}]                        |     | Pod of b/web 81 HTTP
+                    web.c.svc.cluster.local | []                                                  |     | Pod of c/web 80 HTTP
                     web.c.svc.example       | []                                                  |     | web.c.svc.example 80 HTTP
                     """)
     void aNameLeadsOutOfTheClusterOrToAnotherService(

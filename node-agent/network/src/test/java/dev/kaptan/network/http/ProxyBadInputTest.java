@@ -111,6 +111,19 @@ class ProxyBadInputTest {
     }
 
     @Test
+    void aClientCannotClaimASchemeOrAProxy() throws Exception {
+        proxy.pod(RawPod.recordingTo(received));
+
+        proxy.send(
+                        wire(
+                                "GET / HTTP/1.1|Host: h|X-Scheme: forged|X-Forwarded-Scheme:"
+                                    + " forged|Proxy: forged|X-Original-Forwarded-For: forged||"))
+                .message();
+
+        assertThat(received.remove().headers()).noneMatch(header -> header.contains("forged"));
+    }
+
+    @Test
     void aRouteCannotChangeTheFraming() throws Exception {
         proxy.pod(RawPod.recordingTo(received));
         Consumer<HttpHeaders> reframe =

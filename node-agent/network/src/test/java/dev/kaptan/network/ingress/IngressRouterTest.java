@@ -6,6 +6,7 @@ import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -132,6 +133,32 @@ class IngressRouterTest {
         assertThat(found(List.of(newer, older), "shop.example", "/cart")).isEqualTo("-");
     }
 
+    @ParameterizedTest
+    @CsvSource({"shop.example, *.example", "shop.example, ", "*.example, "})
+    void unmatchedPathsOfAHostStayInItsNamespace(String host, String broaderHost) {
+        var other = in("a", ingress("a", "1", broaderHost, "Prefix /"));
+        other.getSpec().setDefaultBackend(backend("-"));
+        var owner = in("z", ingress("z", "2", host, "Prefix /login"));
+        var ownDefault = in("z", ingress("y", "3", null, "Prefix /unused"));
+        ownDefault.getSpec().setDefaultBackend(backend("own"));
+
+        assertThat(decide(List.of(other, owner), "shop.example", "/cart"))
+                .isInstanceOf(RoutingDecision.Reject.class);
+        assertThat(found(List.of(other, owner, ownDefault), "shop.example", "/cart"))
+                .isEqualTo("own");
+        assertThat(found(List.of(other, owner, ownDefault), "unowned", "/cart"))
+                .isIn("Prefix /", "-");
+    }
+
+    @Test
+    void aHostWithOnlyACertificateIsNotServedByAnotherNamespace() {
+        var owner = in("z", ingress("z", "2", "shop.example", "Prefix /"));
+        owner.getSpec().setTls(List.of(new IngressTLS(List.of("*.example"), "s")));
+
+        assertThat(decide(List.of(owner, ingress("a", "1", null, "Prefix /")), "blog.example", "/"))
+                .isInstanceOf(RoutingDecision.Reject.class);
+    }
+
     @Test
     void hostsAreSharedWithinANamespaceAndHostlessRulesByAll() {
         var all =
@@ -193,7 +220,8 @@ class IngressRouterTest {
         return IngressRouter.of(
                         IngressHostOwnership.of(ingresses),
                         key -> new Secret(),
-                        (ingress, reason, message) -> {})
+                        (ingress, reason, message) -> {},
+                        ObjectIsolation.logging("test"))
                 .route(request, name -> false);
     }
 

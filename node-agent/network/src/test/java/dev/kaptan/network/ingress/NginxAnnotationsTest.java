@@ -11,6 +11,7 @@ import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -405,7 +406,8 @@ class NginxAnnotationsTest {
                 IngressHostOwnership.of(ingresses),
                 this::secret,
                 (ingress, reason, message) ->
-                        events.add(ingress.getMetadata().getName() + " " + reason));
+                        events.add(ingress.getMetadata().getName() + " " + reason),
+                ObjectIsolation.logging("test"));
     }
 
     private IncomingRequest request(String target) {

@@ -15,6 +15,7 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.extension.ApiServiceStrategy;
+import dev.kaptan.service.ObjectIsolation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ import java.util.Map;
 public final class ApiAggregator implements AutoCloseable {
 
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private static final Comparator<AggregatedGroupVersion> HIGHEST_PRIORITY_FIRST =
             Comparator.comparingInt(AggregatedGroupVersion::groupPriority)
@@ -46,6 +48,7 @@ public final class ApiAggregator implements AutoCloseable {
     private final ExtensionServerInvoker caller;
     private final CrdRegistrationController crdRegistration;
     private final CacheSyncLoop syncLoop;
+    private final ObjectIsolation<String> isolation = ObjectIsolation.logging("APIService");
 
     /**
      * The monitors of remote APIServices by group version path. The map is replaced, never
@@ -77,7 +80,7 @@ public final class ApiAggregator implements AutoCloseable {
                         () -> {
                             reconcile();
                             reportLocal();
-                            return RESYNC_PERIOD;
+                            return isolation.endSync() ? RESYNC_PERIOD : RETRY_DELAY;
                         });
     }
 
@@ -124,7 +127,8 @@ public final class ApiAggregator implements AutoCloseable {
         Map<String, ApiServiceMonitor> before = remote;
         Map<String, ApiServiceMonitor> now = new HashMap<>();
         for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
-            RemoteApiServiceSpec api = RemoteApiServiceSpec.of(object.tree());
+            RemoteApiServiceSpec api =
+                    isolation.call(object.key(), () -> RemoteApiServiceSpec.of(object.tree()));
             if (api != null) {
                 ApiServiceMonitor known = before.get(api.path());
                 now.put(
@@ -145,11 +149,16 @@ public final class ApiAggregator implements AutoCloseable {
     /** Sets the Available condition on APIServices that this server serves itself. */
     private void reportLocal() {
         for (CachedObject object : apiServices.cache().any().all(apiServices.prefix(""))) {
-            ObjectNode apiService = object.tree();
-            if (RemoteApiServiceSpec.of(apiService) == null
-                    && !ApiServiceStrategy.LOCAL.isPresentIn(apiService)) {
-                writer.report(MetadataFields.name(apiService), ApiServiceStrategy.LOCAL);
-            }
+            isolation.run(
+                    object.key(),
+                    () -> {
+                        ObjectNode apiService = object.tree();
+                        if (RemoteApiServiceSpec.of(apiService) == null
+                                && !ApiServiceStrategy.LOCAL.isPresentIn(apiService)) {
+                            writer.report(
+                                    MetadataFields.name(apiService), ApiServiceStrategy.LOCAL);
+                        }
+                    });
         }
     }
 

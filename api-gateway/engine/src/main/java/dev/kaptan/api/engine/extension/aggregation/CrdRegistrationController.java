@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.service.ObjectIsolation;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ final class CrdRegistrationController implements AutoCloseable {
     private final ResourceRegistry registry;
     private final ServedResource apiServices;
     private final ApiServiceWriter writer;
+    private final ObjectIsolation<String> isolation = ObjectIsolation.logging("APIService");
     private final Thread thread;
 
     CrdRegistrationController(
@@ -69,10 +71,11 @@ final class CrdRegistrationController implements AutoCloseable {
         for (CachedObject object : known) {
             String name = object.key().substring(apiServices.prefix("").length());
             if (missing.remove(name) == null && isManaged(object)) {
-                writer.delete(name);
+                isolation.run(name, () -> writer.delete(name));
             }
         }
-        missing.values().forEach(writer::create);
+        missing.forEach((name, apiService) -> isolation.run(name, () -> writer.create(apiService)));
+        isolation.endSync();
     }
 
     private static boolean isManaged(CachedObject object) {

@@ -14,6 +14,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.service.ObjectIsolation;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.slf4j.Logger;
@@ -76,6 +77,7 @@ public final class CrdController implements AutoCloseable {
     private List<Kind> kinds = List.of();
     private volatile Set<String> terminating = Set.of();
     private final ServedCrdRevisionTracker servedRevision = new ServedCrdRevisionTracker();
+    private final ObjectIsolation<String> isolation = ObjectIsolation.logging("CRD");
     private final CacheSyncLoop syncLoop;
 
     private CrdController(
@@ -238,7 +240,10 @@ public final class CrdController implements AutoCloseable {
                         each ->
                                 CrdStatusCalculator.withServingCondition(
                                         each, served.failure(each), clock.instant()));
-        all.stream().filter(Crd::awaitsCleanup).forEach(cleanup::begin);
+        all.stream()
+                .filter(Crd::awaitsCleanup)
+                .forEach(crd -> isolation.run(crd.name(), () -> cleanup.begin(crd)));
+        settled &= isolation.endSync();
         if (settled) {
             dirtyGroups.clear();
         }
@@ -253,8 +258,15 @@ public final class CrdController implements AutoCloseable {
         boolean settled = true;
         for (int i = 0; i < all.size(); i++) {
             Crd crd = all.get(i);
-            if (dirtyGroups.contains(crd.group()) && !plan.apply(crd).equals(crd.tree())) {
-                settled &= write(all, i, plan);
+            int index = i;
+            if (dirtyGroups.contains(crd.group())) {
+                settled &=
+                        Boolean.TRUE.equals(
+                                isolation.call(
+                                        crd.name(),
+                                        () ->
+                                                plan.apply(crd).equals(crd.tree())
+                                                        || write(all, index, plan)));
             }
         }
         return settled;

@@ -1,0 +1,190 @@
+package dev.kaptan.network.ingress;
+
+import dev.kaptan.network.http.IncomingRequest;
+
+import io.netty.handler.codec.http.HttpHeaders;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The request headers that ingress-nginx sets or removes for an Ingress. A backend may trust them,
+ * so what the client sent never stays in their place.
+ *
+ * @param plainNamesOnly whether to drop headers with other characters than letters, digits and
+ *     hyphens in their names, as nginx does
+ */
+record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
+
+    static final RequestHeaderRules NONE = new RequestHeaderRules(List.of(), false);
+
+    private static final String DIRECTIVE = "proxy_set_header";
+    private static final String SNIPPET = "configuration-snippet";
+    private static final Pattern NAME = Pattern.compile("[\\w-]+");
+    private static final Pattern VALUE = Pattern.compile("[ -~]*");
+    private static final Pattern VARIABLE = Pattern.compile("\\$(\\w*)");
+
+    /** The usual lines for WebSockets, which the proxy needs no configuration for. */
+    private static final Pattern UPGRADE_HEADER = Pattern.compile("(?i)upgrade|connection");
+
+    private static final Pattern FRAMING_HEADER =
+            Pattern.compile(
+                    "(?i)content-length|transfer-encoding|te|expect|keep-alive|proxy-(?:connection|auth.*)");
+
+    private static final Map<String, Function<IncomingRequest, String>> VARIABLES =
+            Map.of(
+                    "host",
+                    IncomingRequest::host,
+                    "http_host",
+                    request -> request.headers().get("Host", ""),
+                    "scheme",
+                    RequestHeaderRules::scheme,
+                    "request_uri",
+                    IncomingRequest::target,
+                    "remote_addr",
+                    request -> request.client().getHostAddress(),
+                    "proxy_add_x_forwarded_for",
+                    request -> request.client().getHostAddress());
+
+    /**
+     * @param value may contain nginx variables; empty to remove the header
+     */
+    record Header(String name, String value) {
+
+        Header {
+            if (!NAME.matcher(name).matches()
+                    || FRAMING_HEADER.matcher(name).matches()
+                    || !VALUE.matcher(value).matches()
+                    || (value.isBlank() && name.equalsIgnoreCase("Host"))) {
+                throw new IllegalArgumentException(
+                        "the header " + name + " cannot be set to that value");
+            }
+            VARIABLE.matcher(value)
+                    .results()
+                    .filter(each -> !VARIABLES.containsKey(each.group(1)))
+                    .findFirst()
+                    .ifPresent(unknown -> {
+                        throw new IllegalArgumentException(
+                                "the variable " + unknown.group() + " is not supported");
+                    });
+        }
+
+        String valueFor(IncomingRequest request) {
+            return VARIABLE.matcher(value)
+                    .replaceAll(each ->
+                            Matcher.quoteReplacement(
+                                    Objects.requireNonNull(VARIABLES.get(each.group(1)))
+                                            .apply(request)))
+                    .strip();
+        }
+    }
+
+    RequestHeaderRules {
+        headers = List.copyOf(headers);
+    }
+
+    /**
+     * Reads the annotations that set request headers. One that cannot be applied refuses the
+     * Ingress.
+     *
+     * @param basicAuth whether the proxy checks a password, which the backend then does not get
+     */
+    static RequestHeaderRules of(
+            NginxAnnotations annotations, boolean basicAuth, boolean nginxClass) {
+        var headers = new ArrayList<Header>();
+        if (basicAuth) {
+            headers.add(new Header("Authorization", ""));
+        }
+        Map.of("upstream-vhost", "Host", "x-forwarded-prefix", "X-Forwarded-Prefix")
+                .forEach((annotation, name) -> {
+                    var header =
+                            annotations.essential(
+                                    annotation,
+                                    value ->
+                                            value.isEmpty()
+                                                    ? List.<Header>of()
+                                                    : List.of(new Header(name, value)));
+                    headers.addAll(Objects.requireNonNullElse(header, List.of()));
+                });
+        try {
+            headers.addAll(fromSnippet(annotations));
+        } catch (IllegalArgumentException e) {
+            annotations.refuse(
+                    IngressProblems.UNSUPPORTED_ANNOTATION,
+                    "%s%s cannot be applied: %s"
+                            .formatted(NginxAnnotations.PREFIX, SNIPPET, e.getMessage()));
+        }
+        return new RequestHeaderRules(headers, nginxClass);
+    }
+
+    /** Leaves the snippet unread if it has other directives, so that they are reported. */
+    private static List<Header> fromSnippet(NginxAnnotations annotations) {
+        var directives =
+                NginxSnippet.directives(
+                        annotations.unread().getOrDefault(NginxAnnotations.PREFIX + SNIPPET, ""));
+        if (directives == null) {
+            return List.of();
+        }
+        if (directives.stream().allMatch(RequestHeaderRules::setsHeader)) {
+            annotations.take(SNIPPET);
+        }
+        return directives.stream()
+                .filter(words -> setsHeader(words) && !setsUpgradeHeader(words))
+                .map(words -> new Header(words.get(1), words.get(2)))
+                .toList();
+    }
+
+    /** Returns whether the proxy does what a directive in the given annotation asks for. */
+    static boolean applies(String annotation, List<String> directive) {
+        return annotation.equals(NginxAnnotations.PREFIX + SNIPPET)
+                ? setsHeader(directive)
+                : setsUpgradeHeader(directive);
+    }
+
+    private static boolean setsHeader(List<String> words) {
+        return words.size() == 3 && words.getFirst().equals(DIRECTIVE);
+    }
+
+    private static boolean setsUpgradeHeader(List<String> words) {
+        return setsHeader(words) && UPGRADE_HEADER.matcher(words.get(1)).matches();
+    }
+
+    private static String scheme(IncomingRequest request) {
+        return request.secure() ? "https" : "http";
+    }
+
+    /** Changes the headers that go to the Pod. */
+    void apply(IncomingRequest request, HttpHeaders outgoing) {
+        // Computed first, because the request's headers may be the outgoing ones.
+        var values = headers.stream().map(each -> each.valueFor(request)).toList();
+        if (plainNamesOnly || !headers.isEmpty()) {
+            for (var name : List.copyOf(outgoing.names())) {
+                if (!isPlain(name) && (plainNamesOnly || imitatesRule(name))) {
+                    outgoing.remove(name);
+                }
+            }
+        }
+        outgoing.set("X-Forwarded-Scheme", scheme(request)).set("X-Scheme", scheme(request));
+        for (int i = 0; i < headers.size(); i++) {
+            outgoing.remove(headers.get(i).name());
+            if (!values.get(i).isEmpty()) {
+                outgoing.add(headers.get(i).name(), values.get(i));
+            }
+        }
+    }
+
+    private static boolean isPlain(String name) {
+        return name.chars().allMatch(c -> c == '-' || Character.isLetterOrDigit(c));
+    }
+
+    /** CGI-style servers do not tell a hyphen from other punctuation. */
+    private boolean imitatesRule(String name) {
+        var hyphenated = name.replaceAll("[^A-Za-z0-9]", "-");
+        return headers.stream().anyMatch(each -> each.name().equalsIgnoreCase(hyphenated));
+    }
+}
