@@ -1,0 +1,52 @@
+package dev.kaptan.state.ratis;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.net.spi.InetAddressResolver;
+import java.net.spi.InetAddressResolverProvider;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the store's start independent of DNS. Ratis writes the JVM's name into its lock file, and
+ * the JDK resolves the host's name to build it, which takes ten seconds or more if the name server
+ * is silent. This provider fails that one lookup, so that the JDK uses {@code localhost}.
+ */
+public final class VmNameResolverProvider extends InetAddressResolverProvider {
+
+    private static final String VM_MANAGEMENT = "sun.management.VMManagementImpl";
+    private static final int MAX_FRAMES = 8;
+
+    @Override
+    public InetAddressResolver get(Configuration configuration) {
+        return new Resolver(configuration.builtinResolver());
+    }
+
+    @Override
+    public String name() {
+        return "kaptan";
+    }
+
+    private record Resolver(InetAddressResolver system) implements InetAddressResolver {
+
+        @Override
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
+                throws UnknownHostException {
+            if (isForVmName()) {
+                throw new UnknownHostException(host);
+            }
+            return system.lookupByName(host, policy);
+        }
+
+        private static boolean isForVmName() {
+            return StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.limit(MAX_FRAMES)
+                                    .anyMatch(frame -> frame.getClassName().equals(VM_MANAGEMENT)));
+        }
+
+        @Override
+        public String lookupByAddress(byte[] address) throws UnknownHostException {
+            return system.lookupByAddress(address);
+        }
+    }
+}
