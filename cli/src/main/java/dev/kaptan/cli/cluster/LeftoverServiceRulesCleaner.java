@@ -54,7 +54,7 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
     private void removeViaDocker(NodeEngine.Docker docker)
             throws IOException, InterruptedException {
         var range = podRange(docker);
-        var settings = DockerSettings.of("reset", docker.host(), "kaptan", range);
+        var settings = DockerSettings.of("reset", docker.host(), docker.network(), range);
         try (var runtime = DockerRuntime.of(settings)) {
             remove(docker, runtime);
         }

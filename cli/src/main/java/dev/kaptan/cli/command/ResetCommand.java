@@ -130,7 +130,9 @@ public final class ResetCommand implements Callable<Integer> {
         }
         var services = ServiceCidrAllocator.of(dataDirectory);
         var ranges = services.release();
-        if (chosen instanceof NodeEngine.Docker docker && services.isLast()) {
+        if (chosen instanceof NodeEngine.Docker docker
+                && (services.isLast()
+                        || !docker.network().equals(NodeEngine.Docker.SHARED_NETWORK))) {
             removeNetwork(docker);
         }
         new LeftoverServiceRulesCleaner(dataDirectory, ranges).remove(chosen);
@@ -149,7 +151,7 @@ public final class ResetCommand implements Callable<Integer> {
      */
     private static void removeNetwork(NodeEngine.Docker engine) {
         var range = engine.podRange().toString();
-        var settings = DockerSettings.of("reset", engine.host(), StoppedNodeCleaner.NETWORK, range);
+        var settings = DockerSettings.of("reset", engine.host(), engine.network(), range);
         try (var runtime = DockerRuntime.of(settings)) {
             runtime.removeNetwork();
         } catch (ContainerRuntimeException e) {

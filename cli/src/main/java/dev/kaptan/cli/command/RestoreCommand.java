@@ -116,10 +116,7 @@ public final class RestoreCommand implements Callable<Integer> {
             long minRevision = currentRevision(held.path());
             var restored =
                     restore(held.path(), StoreMember.directories(members), name, minRevision);
-            restoreServiceNetwork(
-                    held.path(),
-                    ServiceNetwork.of(
-                            restored.store().view().value(ServiceNetwork.KUBERNETES_SERVICE_KEY)));
+            restoreServiceNetwork(held.path(), ServiceNetwork.read(restored.store().view()::value));
             membersFile.record(members);
             var plane = ControlPlaneConfig.read(held.path());
             if (plane != null) {

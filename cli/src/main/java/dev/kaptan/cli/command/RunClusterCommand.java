@@ -3,6 +3,7 @@ package dev.kaptan.cli.command;
 import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.cluster.SurplusNodeRemover;
 import dev.kaptan.cli.config.AdvertiseAddressChecker;
+import dev.kaptan.cli.config.ClusterNetworkSelector;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.EtcdOptions;
@@ -21,6 +22,7 @@ import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;
@@ -95,6 +97,14 @@ public final class RunClusterCommand implements Callable<Integer> {
     private ClusterOptions options(ClusterConfig config) throws IOException {
         var plane = ControlPlaneConfig.read(dataDirectory);
         var store = EtcdOptions.endpoints(config);
+        var networks =
+                new ClusterNetworkSelector(
+                        ServiceCidrAllocator.of(dataDirectory), config, HostNetworks.read());
+        var engine =
+                plane == null
+                        ? networks.engine()
+                        : engine(config.get(ClusterSetting.ENGINE), plane);
+        networks.requirePodRange(engine);
         var options =
                 new ClusterOptions(
                         dataDirectory,
@@ -102,8 +112,8 @@ public final class RunClusterCommand implements Callable<Integer> {
                         config.number(ClusterSetting.STATE_PORT),
                         config.number(ClusterSetting.STATE_MEMBERS),
                         config.number(ClusterSetting.NODES),
-                        engine(config.get(ClusterSetting.ENGINE), plane),
-                        ServiceCidrAllocator.of(dataDirectory).choose(store),
+                        engine,
+                        networks.services(engine, store),
                         store,
                         address(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS), plane),
                         plane,
@@ -134,13 +144,8 @@ public final class RunClusterCommand implements Callable<Integer> {
         return plane.address();
     }
 
-    /**
-     * Selects the container engine. In a multi-node control plane, it must use the shared Pod CIDR.
-     */
-    private NodeEngine engine(@Nullable String engine, @Nullable ControlPlaneConfig plane) {
-        if (plane == null) {
-            return EngineSelector.of(dataDirectory, engine);
-        }
+    /** Selects the container engine in a multi-node control plane, which shares one Pod CIDR. */
+    private NodeEngine engine(@Nullable String engine, ControlPlaneConfig plane) {
         var pods = Ipv4Cidr.parseSubnet(plane.podRange());
         var chosen =
                 EngineSelector.of(

@@ -111,8 +111,7 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
                 property("kaptan.state.segment-size", SEGMENT_SIZE),
                 property("kaptan.state.tls.certificate", pki.file("etcd/server.crt")),
                 property("kaptan.state.tls.key", pki.file("etcd/server.key")),
-                property("kaptan.state.tls.client-ca", pki.file("etcd/ca.crt")),
-                property("server.port", member.metricsPort()));
+                property("kaptan.state.tls.client-ca", pki.file("etcd/ca.crt")));
     }
 
     private long quota() {
@@ -272,11 +271,16 @@ public record ComponentArguments(ClusterOptions options, ClusterPki pki) {
         }
         arguments.add(
                 switch (options.engine()) {
-                    case NodeEngine.Docker(var host) -> property("kaptan.agent.docker-host", host);
+                    case NodeEngine.Docker(var host, _) ->
+                            property("kaptan.agent.docker-host", host);
                     case NodeEngine.Embedded(var directory, var range) ->
                             property("kaptan.agent.engine-dir", directory);
                     case NodeEngine.Simulated _ -> property("kaptan.agent.simulated", true);
                 });
+        if (options.engine() instanceof NodeEngine.Docker docker
+                && !docker.network().equals(NodeEngine.Docker.SHARED_NETWORK)) {
+            arguments.add(property("kaptan.agent.network", docker.network()));
+        }
         if (!(options.engine() instanceof NodeEngine.Simulated)) {
             var engine = EngineSelector.directory(options.dataDirectory());
             arguments.add(

@@ -47,7 +47,7 @@ public record JoinedNodeArguments(NodeEngine engine, List<String> properties) {
         var all = new ArrayList<>(agent(directory, member, files));
         all.add(
                 switch (engine) {
-                    case NodeEngine.Docker(var host) -> property("docker-host", host);
+                    case NodeEngine.Docker(var host, _) -> property("docker-host", host);
                     case NodeEngine.Embedded(var place, var range) -> property("engine-dir", place);
                     case NodeEngine.Simulated _ -> property("simulated", true);
                 });

@@ -37,7 +37,7 @@ public final class ListenPortChecker {
         if (options.etcd() == null) {
             for (var member : options.storeMembers()) {
                 add(member.port(), "the state service", "--state-port");
-                add(member.metricsPort(), "the state service metrics", "--port");
+
                 if (options.stateMembers() > 1 || options.controlPlane() != null) {
                     add(member.peerPort(), "the state service peer port", "--port");
                 }

@@ -1,13 +1,14 @@
 package dev.kaptan.cli.config;
 
 import dev.kaptan.cli.datadir.ClusterMetadata;
+import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StartupException;
 import dev.kaptan.cli.supervisor.StartupProgressReporter;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.runtime.host.KernelRouteReader;
+import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
 
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Allocates a cluster's Service CIDR. An existing cluster keeps its range; a new cluster gets one
@@ -27,12 +27,6 @@ import java.util.stream.IntStream;
  *     and the host's routes
  */
 public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
-
-    /** The candidate CIDRs from 10.96.0.0 upwards, each including a load balancer range. */
-    private static final List<Ipv4Cidr> CANDIDATES =
-            IntStream.iterate(96, i -> i < 128, i -> i + 2)
-                    .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/15"))
-                    .toList();
 
     private static final String CONFLICT_WARNING =
             "Another cluster on this host uses the same Service CIDR (%s) and may receive this"
@@ -55,14 +49,33 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
      * @param etcd an external store, which may already contain a cluster
      * @throws StartupException if no range is free, or the store or the directory is unusable
      */
-    public ServiceNetwork choose(@Nullable StoreEndpoints etcd) {
+    public ServiceNetwork choose(@Nullable StoreEndpoints etcd) throws IOException {
+        return choose(etcd, null, HostNetworks.read());
+    }
+
+    /**
+     * Like {@link #choose(StoreEndpoints)}, on a host with the given networks.
+     *
+     * @param requested the value of {@code --service-cidr}
+     * @throws IllegalArgumentException if the cluster cannot have the requested range
+     */
+    ServiceNetwork choose(
+            @Nullable StoreEndpoints etcd, @Nullable Ipv4Cidr requested, HostNetworks host) {
         try {
+            if (requested != null && !hasCluster()) {
+                release();
+                ClusterMetadata.update(dataDirectory, metadata -> metadata.withServiceCidr(null));
+            }
             var known = existing();
             if (known == null) {
                 known = etcd == null ? null : readFromStore(etcd);
             }
             if (known == null) {
-                known = allocate();
+                known = allocate(requested, host.reserving(spansOfOtherClusters()));
+            }
+            if (requested != null && !requested.equals(known.services())) {
+                throw ClusterNetworkSelector.cannotChange(
+                        ClusterSetting.SERVICE_CIDR, known.services());
             }
             if (!reserve(known)) {
                 new StartupProgressReporter(dataDirectory)
@@ -84,10 +97,13 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
         if (written != null) {
             return written;
         }
-        boolean old =
-                Files.exists(new DataDirectoryLayout(dataDirectory).caCertificate())
-                        || new StoreTopology(dataDirectory).recorded() > 0;
-        return old ? ServiceNetwork.DEFAULT : null;
+        return hasCluster() ? ServiceNetwork.DEFAULT : null;
+    }
+
+    /** Returns whether certificates or stored objects already depend on the cluster's ranges. */
+    boolean hasCluster() {
+        return Files.exists(new DataDirectoryLayout(dataDirectory).caCertificate())
+                || new StoreTopology(dataDirectory).recorded() > 0;
     }
 
     public @Nullable ServiceNetwork saved() {
@@ -97,19 +113,39 @@ public record ServiceCidrAllocator(Path dataDirectory, CidrClaims claims) {
 
     private static @Nullable ServiceNetwork readFromStore(StoreEndpoints etcd) throws IOException {
         try (var client = StoreClient.of(etcd)) {
-            return ServiceNetwork.of(client.value(ServiceNetwork.KUBERNETES_SERVICE_KEY));
+            return ServiceNetwork.read(client::value);
         }
     }
 
-    private ServiceNetwork allocate() throws IOException {
-        var range = claims.claimFirst(CANDIDATES, KernelRouteReader.read(), dataDirectory);
+    private List<Ipv4Cidr> spansOfOtherClusters() {
+        return claims.ofOthers(dataDirectory).stream()
+                .map(each -> new ServiceNetwork(each).span())
+                .toList();
+    }
+
+    private ServiceNetwork allocate(@Nullable Ipv4Cidr requested, HostNetworks host)
+            throws IOException {
+        if (requested != null) {
+            var network = new ServiceNetwork(requested);
+            ClusterNetworkSelector.requireFree(
+                    "--service-cidr %s with its load balancer range %s"
+                            .formatted(requested, network.loadBalancerRange()),
+                    network.span(),
+                    host);
+            return network;
+        }
+        var usable =
+                host.usable(HostNetworks.SERVICE_CANDIDATES).stream()
+                        .map(span -> ServiceNetwork.from(span.first()).services())
+                        .toList();
+        var range = claims.claimFirst(usable, dataDirectory);
         if (range == null) {
             throw new StartupException(
-                    "no free Service CIDR between 10.96.0.0 and 10.127.255.255: remove a cluster or"
-                            + " network that uses one",
+                    "no range of addresses is free for Services: choose one with kaptan up"
+                            + " --service-cidr",
                     null);
         }
-        return ServiceNetwork.from(range.first());
+        return new ServiceNetwork(range);
     }
 
     /**

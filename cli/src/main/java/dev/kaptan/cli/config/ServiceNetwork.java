@@ -9,13 +9,16 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
  * The Service address ranges of a cluster.
  *
- * @param services the cluster IP range; the load balancer range follows it
+ * @param services the cluster IP range; the load balancer range is adjacent to it
  */
 public record ServiceNetwork(Ipv4Cidr services) {
 
@@ -24,14 +27,35 @@ public record ServiceNetwork(Ipv4Cidr services) {
             new ServiceNetwork(Ipv4Cidr.parseSubnet("10.96.0.0/16"));
 
     /** The store key of the {@code kubernetes} Service, which has the first IP of the range. */
-    public static final byte[] KUBERNETES_SERVICE_KEY =
+    private static final byte[] KUBERNETES_SERVICE_KEY =
             "/registry/services/specs/default/kubernetes".getBytes(StandardCharsets.UTF_8);
+
+    private static final byte[] SERVICE_CIDR_KEY =
+            "/registry/servicecidrs/kubernetes".getBytes(StandardCharsets.UTF_8);
 
     private static final int PREFIX = 16;
     private static final int DNS_OFFSET = 10;
 
     public static ServiceNetwork from(Ipv4Address first) {
         return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
+    }
+
+    /** Reads the value of a key in a store. */
+    @FunctionalInterface
+    public interface StoreReader {
+        byte @Nullable [] value(byte[] key) throws IOException;
+    }
+
+    /** Returns the ranges of the cluster in a store, or null if they cannot be determined. */
+    public static @Nullable ServiceNetwork read(StoreReader store) throws IOException {
+        var stored = store.value(SERVICE_CIDR_KEY);
+        if (stored != null && stored.length > 0 && stored[0] == '{') {
+            var cidr = JsonMapper.shared().readTree(stored).at("/spec/cidrs/0").asString("");
+            if (cidr.matches("[\\d.]+/(1[2-9]|2[0-4])")) {
+                return new ServiceNetwork(Ipv4Cidr.parse(cidr));
+            }
+        }
+        return of(store.value(KUBERNETES_SERVICE_KEY));
     }
 
     /**
@@ -63,7 +87,13 @@ public record ServiceNetwork(Ipv4Cidr services) {
 
     /** Returns the range for Services of type LoadBalancer. */
     Ipv4Cidr loadBalancerRange() {
-        return Ipv4Cidr.subnet(services.first().plus(services.size()), services.prefix());
+        return Ipv4Cidr.subnet(
+                new Ipv4Address(services.first().bits() ^ services.size()), services.prefix());
+    }
+
+    /** Returns the range whose two halves are the cluster IPs and the load balancer IPs. */
+    Ipv4Cidr span() {
+        return new Ipv4Cidr(services.first(), services.prefix() - 1);
     }
 
     public List<String> ranges() {

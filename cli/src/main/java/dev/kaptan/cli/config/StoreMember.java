@@ -13,10 +13,8 @@ import java.util.stream.IntStream;
  * @param peerHost the host that other members connect to
  * @param port the client port
  * @param peerPort the peer port
- * @param metricsPort the port for health checks and metrics
  */
-public record StoreMember(
-        String name, String directory, String peerHost, int port, int peerPort, int metricsPort) {
+public record StoreMember(String name, String directory, String peerHost, int port, int peerPort) {
 
     /**
      * The offset between members' ports, which leaves space for each member's peer and metrics
@@ -34,8 +32,7 @@ public record StoreMember(
                 directory(index),
                 plane == null ? LOOPBACK : plane.address(),
                 options.statePort() + offset,
-                options.offsetPort(2380) + offset,
-                options.offsetPort(2381) + offset);
+                options.offsetPort(2380) + offset);
     }
 
     public static List<String> directories(int members) {

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,12 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
     public @Nullable Path path(ClusterSetting setting) {
         var value = get(setting);
         return value == null ? null : Path.of(value);
+    }
+
+    /** Returns the value of a CIDR setting; null if it is not set. */
+    public @Nullable Ipv4Cidr cidr(ClusterSetting setting) {
+        var value = get(setting);
+        return value == null ? null : Ipv4Cidr.parseSubnet(value);
     }
 
     /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */

@@ -24,13 +24,15 @@ import java.util.function.UnaryOperator;
  * @param serviceCidr the Service IP range
  * @param storeMembers the store's member count
  * @param storeBasePort the API port from which the members' peer ports were derived
+ * @param podCidr the Pod IP range, if the engine does not choose it
  */
 public record ClusterMetadata(
         @Nullable String name,
         @Nullable String engine,
         @Nullable String serviceCidr,
         @Nullable Integer storeMembers,
-        @Nullable Integer storeBasePort) {
+        @Nullable Integer storeBasePort,
+        @Nullable String podCidr) {
 
     public static final String SIMULATED = "simulated";
     public static final String EMBEDDED = "embedded";
@@ -41,7 +43,8 @@ public record ClusterMetadata(
 
     static final String NAME = "metadata.yaml";
 
-    private static final ClusterMetadata EMPTY = new ClusterMetadata(null, null, null, null, null);
+    private static final ClusterMetadata EMPTY =
+            new ClusterMetadata(null, null, null, null, null, null);
 
     private static final String HEADER = "# Written by Kaptan. The options are in config.yaml.\n";
 
@@ -93,7 +96,8 @@ public record ClusterMetadata(
                 values.get("engine"),
                 values.get("service-cidr"),
                 members == null ? null : Integer.valueOf(members),
-                port == null ? null : Integer.valueOf(port));
+                port == null ? null : Integer.valueOf(port),
+                values.get("pod-cidr"));
     }
 
     void write(Path dataDirectory) throws IOException {
@@ -101,6 +105,7 @@ public record ClusterMetadata(
         values.put("name", name);
         values.put("engine", engine);
         values.put("service-cidr", serviceCidr);
+        values.put("pod-cidr", podCidr);
         values.put("store-members", storeMembers);
         values.put("store-base-port", storeBasePort);
         values.values().removeIf(Objects::isNull);
@@ -130,18 +135,22 @@ public record ClusterMetadata(
     }
 
     public ClusterMetadata withName(String name) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
     }
 
     public ClusterMetadata withEngine(@Nullable String engine) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
     }
 
     public ClusterMetadata withServiceCidr(@Nullable String serviceCidr) {
-        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort);
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
     }
 
     public ClusterMetadata withStore(int members, @Nullable Integer basePort) {
-        return new ClusterMetadata(name, engine, serviceCidr, members, basePort);
+        return new ClusterMetadata(name, engine, serviceCidr, members, basePort, podCidr);
+    }
+
+    public ClusterMetadata withPodCidr(@Nullable String podCidr) {
+        return new ClusterMetadata(name, engine, serviceCidr, storeMembers, storeBasePort, podCidr);
     }
 }

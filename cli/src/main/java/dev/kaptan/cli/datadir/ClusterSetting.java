@@ -2,6 +2,7 @@ package dev.kaptan.cli.datadir;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.net.Ipv4Cidr;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public enum ClusterSetting {
     MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
     APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
     ALLOW_EXTERNAL_TRAFFIC(null, "If true, other hosts can reach node ports, Pods and Services"),
+    POD_CIDR(
+            null,
+            "Range of Pod IPs of a new cluster. The default is one that the host does not use"),
+    SERVICE_CIDR(
+            null, "Range of Service IPs of a new cluster. LoadBalancers get the adjacent range"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
     DISABLE(null, "Built-in components to turn off: " + String.join(", ", BuiltInComponent.keys())),
     MANIFESTS(null, "Directory of manifests to keep the cluster in sync with"),
@@ -34,6 +40,15 @@ public enum ClusterSetting {
     ETCD_CERTFILE(null, "Client certificate for the external etcd"),
     ETCD_KEYFILE(null, "Client key for the external etcd"),
     LOGGING_FORMAT(null, "text, or json for one object per line");
+
+    /** The blocks of RFC 1918, RFC 6598 and RFC 2544, which are not routed on the internet. */
+    private static final List<String> PRIVATE_BLOCKS =
+            List.of(
+                    "10.0.0.0/8",
+                    "172.16.0.0/12",
+                    "192.168.0.0/16",
+                    "100.64.0.0/10",
+                    "198.18.0.0/15");
 
     private final @Nullable String defaultValue;
     private final String description;
@@ -63,6 +78,7 @@ public enum ClusterSetting {
             case MEMORY -> "SIZE";
             case APISERVER_ADVERTISE_ADDRESS -> "ADDRESS";
             case ALLOW_EXTERNAL_TRAFFIC -> "BOOLEAN";
+            case POD_CIDR, SERVICE_CIDR -> "CIDR";
             case POD_NETWORK -> "MODE";
             case DISABLE -> "NAMES";
             case MANIFESTS -> "DIR";
@@ -117,6 +133,8 @@ public enum ClusterSetting {
             case ALLOW_EXTERNAL_TRAFFIC -> require(value, "true|false", "true or false");
             case KUBERNETES_VERSION -> KubernetesRelease.parse(value);
             case MEMORY -> MemorySize.parse(value);
+            case POD_CIDR -> requirePrivateRange(value, 0);
+            case SERVICE_CIDR -> requirePrivateRange(value, 1);
             case DISABLE -> BuiltInComponent.parseAll(value);
             case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
                     require(value, "\\S.*", "a value");
@@ -128,6 +146,26 @@ public enum ClusterSetting {
         if (!value.matches(pattern)) {
             throw new IllegalArgumentException(
                     "%s must be %s, not '%s'".formatted(flag(), expected, value));
+        }
+    }
+
+    /**
+     * @param widening by how many bits the range must be able to grow within its block
+     */
+    private void requirePrivateRange(String value, int widening) {
+        var expected = "an IPv4 CIDR with a prefix length from 12 to 24, such as 172.30.0.0/16";
+        require(value, "[\\d.]+/(1[2-9]|2[0-4])", expected);
+        Ipv4Cidr range;
+        try {
+            range = Ipv4Cidr.parseSubnet(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(flag() + ": " + e.getMessage(), e);
+        }
+        var used = new Ipv4Cidr(range.first(), range.prefix() - widening);
+        if (PRIVATE_BLOCKS.stream().map(Ipv4Cidr::parse).noneMatch(block -> block.contains(used))) {
+            throw new IllegalArgumentException(
+                    "%s %s needs the addresses %s, which are not within one of %s"
+                            .formatted(flag(), value, used, String.join(", ", PRIVATE_BLOCKS)));
         }
     }
 }

@@ -99,7 +99,7 @@ record LegacyDataDirectory(Path directory) {
 
     ClusterMetadata metadata() throws IOException {
         var metadata =
-                new ClusterMetadata(line("name"), engine(), line("service-cidr"), null, null);
+                new ClusterMetadata(line("name"), engine(), line("service-cidr"), null, null, null);
         var store = line("state-members");
         if (store == null) {
             return metadata;

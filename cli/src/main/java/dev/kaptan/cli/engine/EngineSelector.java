@@ -104,6 +104,14 @@ public record EngineSelector(
      * @throws StartupException if the cluster's Pods run on an engine other than the requested one
      */
     NodeEngine choose() {
+        var engine = chooseKind();
+        var range = ClusterMetadata.read(dataDirectory).podCidr();
+        return range != null && engine instanceof NodeEngine.Docker docker
+                ? new NodeEngine.Docker(docker.host(), Ipv4Cidr.parseSubnet(range))
+                : engine;
+    }
+
+    private NodeEngine chooseKind() {
         boolean embeddedSetUp = EmbeddedEngine.isSetUp(directory());
         if (isSimulated(embeddedSetUp)) {
             return new NodeEngine.Simulated();

@@ -37,7 +37,7 @@ public sealed interface NodeEngine {
                             DockerSettings.of(
                                     node,
                                     docker.host(),
-                                    StoppedNodeCleaner.NETWORK,
+                                    docker.network(),
                                     podRange().toString()));
             case Embedded embedded ->
                     CriRuntime.connect(
@@ -59,15 +59,27 @@ public sealed interface NodeEngine {
     }
 
     /**
-     * A Docker engine. All clusters that use it share one Docker network.
+     * A Docker engine. Clusters with the same Pod CIDR share one Docker network.
      *
      * @param host for example {@code unix:///var/run/docker.sock}
      */
-    record Docker(String host) implements NodeEngine {
+    record Docker(String host, Ipv4Cidr podRange) implements NodeEngine {
 
         public static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
         public static final String DEFAULT_HOST = "unix://" + DEFAULT_SOCKET;
-        static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
+        public static final Ipv4Cidr POD_RANGE = Ipv4Cidr.parseSubnet("10.244.0.0/16");
+        public static final String SHARED_NETWORK = "kaptan";
+
+        public Docker(String host) {
+            this(host, POD_RANGE);
+        }
+
+        /** Returns the name of the Docker network for the Pods. */
+        public String network() {
+            return podRange.equals(POD_RANGE)
+                    ? SHARED_NETWORK
+                    : SHARED_NETWORK + "-" + podRange.toString().replace('/', '-');
+        }
 
         /** Returns whether this is the default socket and no engine is listening on it. */
         public boolean isMissing() {
@@ -79,11 +91,6 @@ public sealed interface NodeEngine {
             return host.startsWith("unix://")
                     && EngineSelector.acceptsConnections(
                             Path.of(host.substring("unix://".length())));
-        }
-
-        @Override
-        public Ipv4Cidr podRange() {
-            return POD_RANGE;
         }
     }
 

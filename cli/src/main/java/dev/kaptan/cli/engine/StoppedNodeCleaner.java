@@ -22,8 +22,6 @@ import java.util.Set;
  */
 public record StoppedNodeCleaner(Path dataDirectory, String node) {
 
-    public static final String NETWORK = "kaptan";
-
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private Path directory() {

@@ -130,7 +130,7 @@ final class LinuxPlatform extends PosixPlatform {
                 && !lowerCase.contains("kaptan")) {
             diagnosis.problem(
                     "a firewall drops forwarded packets, so Pods have no network: allow traffic"
-                            + " from and to 10.244.0.0/16");
+                            + " from and to the Pod CIDR, usually 10.244.0.0/16");
         }
     }
 

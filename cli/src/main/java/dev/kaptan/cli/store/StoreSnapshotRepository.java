@@ -139,7 +139,7 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     private MvccStore read(String name) throws IOException {
         var state = state(name);
         var store = new BackupFile(state).read();
-        var network = ServiceNetwork.of(store.view().value(ServiceNetwork.KUBERNETES_SERVICE_KEY));
+        var network = ServiceNetwork.read(store.view()::value);
         var now = ServiceCidrAllocator.of(dataDirectory).saved();
         if (network != null && now != null && !network.equals(now)) {
             throw new IllegalArgumentException(

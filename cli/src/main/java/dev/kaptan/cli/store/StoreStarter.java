@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -162,7 +161,7 @@ public final class StoreStarter {
                         new StartupProgressReporter(options.dataDirectory())::report,
                         local::complete);
         service.onClose(member::close);
-        service.serveStatus(Map.of("leader", member.health()));
+
         return member.node();
     }
 

@@ -42,10 +42,10 @@ class ClusterOptionsTest {
     @Test
     void noTwoListenersOfAClusterShareAPort() {
         var options = options(6443, 2379, 50);
-        var ports = new HashSet<>(List.of(6443, 2379, 2381, 10257, 10259));
+        var ports = new HashSet<>(List.of(6443, 2379, 10257, 10259));
         IntStream.range(0, 50).map(options::agentPort).forEach(ports::add);
 
-        assertThat(ports).hasSize(55);
+        assertThat(ports).hasSize(54);
     }
 
     @Test

@@ -47,11 +47,11 @@ class ListenPortCheckerTest {
     /** A low API port moves the derived ports below zero. */
     @Test
     void reportsAPortThatIsOutOfRange() {
-        var options = options(3000, 1);
+        var options = options(3000, 3);
 
         assertThatThrownBy(() -> ListenPortChecker.requireFree(options))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContainingAll("the state service metrics", "-1062", "another --port");
+                .hasMessageContainingAll("the state service peer port", "-1063", "another --port");
     }
 
     /** As when another cluster on the host uses the default ports. */

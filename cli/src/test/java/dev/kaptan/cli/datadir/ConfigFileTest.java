@@ -32,6 +32,7 @@ class ConfigFileTest {
                         case PORT, STATE_PORT, STATE_MEMBERS, NODES -> "3";
                         case ALLOW_EXTERNAL_TRAFFIC -> "true";
                         case MEMORY -> "2Gi";
+                        case POD_CIDR, SERVICE_CIDR -> "10.8.0.0/16";
                         case DISABLE -> "ingress,gateway";
                         case KUBERNETES_VERSION -> "1.34";
                         case LOGGING_FORMAT -> "json";

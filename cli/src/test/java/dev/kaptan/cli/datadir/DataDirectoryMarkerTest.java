@@ -131,7 +131,7 @@ class DataDirectoryMarkerTest {
         if (!format.isEmpty()) {
             write("kaptan-format", format);
         }
-        var expected = new ClusterMetadata("010", engine, "10.96.0.0/16", 1, 7443);
+        var expected = new ClusterMetadata("010", engine, "10.96.0.0/16", 1, 7443, null);
         assertThat(ClusterMetadata.read(directory)).isEqualTo(expected);
 
         DataDirectoryMarker.claim(directory);

@@ -172,8 +172,9 @@ final class SimulatedHost implements AutoCloseable {
         return ExternalCommand.of(inside(List.of("sh", "-c", script.formatted(host)))).start();
     }
 
-    private void shell(String script) {
-        run(List.of("sh", "-ec", script)).orThrow();
+    /** Runs a script, which must succeed, and returns its output. */
+    String shell(String script) {
+        return run(List.of("sh", "-ec", script)).orThrow();
     }
 
     private String[] inside(List<String> command) {

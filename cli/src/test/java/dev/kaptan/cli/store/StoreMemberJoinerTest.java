@@ -25,7 +25,7 @@ import java.util.List;
 class StoreMemberJoinerTest {
 
     private static final StoreMember OWN =
-            new StoreMember("second", "state", "192.0.2.2", 2379, 2380, 2381);
+            new StoreMember("second", "state", "192.0.2.2", 2379, 2380);
 
     /**
      * The host lost power just after its member became a voter, before the member learned of it.

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 class StoreScaleUpTest {
 
     private static final StoreMember SECOND =
-            new StoreMember("member-2", "state-2", "127.0.0.1", 2389, 2390, 2391);
+            new StoreMember("member-2", "state-2", "127.0.0.1", 2389, 2390);
 
     private final List<LogStatus.Member> members = new ArrayList<>();
     private int announced;

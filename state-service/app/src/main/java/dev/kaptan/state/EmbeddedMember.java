@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.env.Environment;
 
@@ -58,10 +57,6 @@ public final class EmbeddedMember implements AutoCloseable {
 
     public StateNode node() {
         return node;
-    }
-
-    public HealthIndicator health() {
-        return StateConfiguration.leaderHealth(node);
     }
 
     @Override

@@ -133,19 +133,13 @@ public final class EmbeddedService implements AutoCloseable {
         return events;
     }
 
-    /** Serves {@code /healthz} and {@code /metrics} on {@code server.port}, without credentials. */
-    public void serveStatus(Map<String, HealthIndicator> health) throws IOException {
-        serveStatus(health, List.of());
-    }
-
-    /** Like {@link #serveStatus(Map)}, but the API server decides who may read the metrics. */
+    /**
+     * Serves {@code /healthz} and {@code /metrics} on {@code server.port}. The API server decides
+     * who may read the metrics.
+     */
     public void serveStatus(Map<String, HealthIndicator> health, KubernetesClient authorizer)
             throws IOException {
-        serveStatus(health, List.of(new DelegatedAuthFilter(authorizer)));
-    }
-
-    private void serveStatus(Map<String, HealthIndicator> health, List<Filter> filters)
-            throws IOException {
+        List<Filter> filters = List.of(new DelegatedAuthFilter(authorizer));
         var address =
                 new InetSocketAddress(
                         environment.getProperty("server.address", "127.0.0.1"),

@@ -89,6 +89,10 @@ public record Ipv4Cidr(Ipv4Address first, int prefix) {
         return other.prefix >= prefix && contains(other.first);
     }
 
+    public boolean overlaps(Ipv4Cidr other) {
+        return contains(other) || other.contains(this);
+    }
+
     @Override
     public String toString() {
         return first + "/" + prefix;

@@ -117,7 +117,8 @@ record NftBaseChains(ProxySettings settings) {
     /**
      * The chains that mark UDP flows and reject traffic to Services without endpoints. The first
      * rule restores the original destination of a packet that {@link ServiceChain#ALIASES} rewrote
-     * but no DNAT followed.
+     * but no DNAT followed. A Pod's TCP segments are limited to the MTU of the route out, such as a
+     * VPN's.
      */
     private static final String FILTER =
             """
@@ -139,6 +140,7 @@ record NftBaseChains(ProxySettings settings) {
             }
             chain leftover_forward {
               type filter hook forward priority filter
+              tcp flags and (syn or rst) == syn ip saddr @pods ip daddr != @pods tcp option maxseg size set rt mtu
               ct state established,related accept
               jump leftover
             }

@@ -35,15 +35,23 @@ public final class NftTableProbe implements AutoCloseable {
 
     private final InetSocketAddress target;
     private final DatagramChannel channel;
+    private volatile Runnable otherCheck = () -> {};
 
     private NftTableProbe(String table) throws IOException {
         this.target = new InetSocketAddress(address(table), PORT);
-        this.channel = DatagramChannel.open(StandardProtocolFamily.INET);
+        this.channel =
+                DatagramChannel.open(StandardProtocolFamily.INET)
+                        .bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
     /** Opens a probe in the network namespace of the calling thread. */
     public static NftTableProbe open(String table) throws IOException {
         return new NftTableProbe(table);
+    }
+
+    /** Runs another check of the host with each probe, which saves an idle agent a wake-up. */
+    public void alsoRun(Runnable check) {
+        otherCheck = check;
     }
 
     /**
@@ -74,6 +82,7 @@ public final class NftTableProbe implements AutoCloseable {
     private void run(BooleanSupplier expected, Runnable onLoss) {
         try {
             for (int reports = 0; channel.isOpen(); Thread.sleep(INTERVAL)) {
+                otherCheck.run();
                 if (!expected.getAsBoolean() || isDropped()) {
                     reports = 0;
                 } else if (reports < MAX_REPORTS_IN_A_ROW) {

@@ -2,7 +2,6 @@ package dev.kaptan.network.proxy;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 
@@ -60,13 +59,11 @@ public record ProxySettings(
     }
 
     /**
-     * Returns whether a node port that the agent serves itself may accept a connection to this
-     * local address. If external traffic is disabled, only loopback and the Pod bridge are allowed.
+     * Returns the addresses on which the agent listens for a node port that it serves itself. If
+     * external traffic is disabled, they are loopback and the Pod bridge.
      */
-    boolean acceptsAt(InetAddress local) {
-        return externalTraffic
-                || local.isLoopbackAddress()
-                || local.getHostAddress().equals(bridgeAddress());
+    List<String> listenAddresses() {
+        return externalTraffic ? List.of("0.0.0.0") : List.of("127.0.0.1", bridgeAddress());
     }
 
     /** Returns all Service CIDRs. */

@@ -4,19 +4,18 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.service.RetryingSocketBinder;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 
 /**
  * Serves each Service's {@code healthCheckNodePort}, which tells load balancers whether this host
@@ -24,20 +23,22 @@ import java.util.function.Predicate;
  */
 final class ServiceHealthServer implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServiceHealthServer.class);
-
-    private record Check(int port, AtomicInteger endpoints, HttpServer server) {}
+    private record Check(int port, AtomicInteger endpoints, List<RetryingSocketBinder> servers) {
+        void stop() {
+            servers.forEach(RetryingSocketBinder::close);
+        }
+    }
 
     private final Map<ObjectKey, Check> checks = new HashMap<>();
-    private final Predicate<InetAddress> open;
+    private final List<String> addresses;
 
     /**
      * Creates the server.
      *
-     * @param open tests whether requests to a given local address are accepted
+     * @param addresses where to listen, as soon as the host has the address and the port is free
      */
-    ServiceHealthServer(Predicate<InetAddress> open) {
-        this.open = open;
+    ServiceHealthServer(List<String> addresses) {
+        this.addresses = List.copyOf(addresses);
     }
 
     /**
@@ -53,38 +54,38 @@ final class ServiceHealthServer implements AutoCloseable {
             return;
         }
         if (known != null) {
-            known.server().stop(0);
+            known.stop();
             checks.remove(service);
         }
         if (port != 0) {
-            try {
-                var count = new AtomicInteger(endpoints);
-                checks.put(service, new Check(port, count, serve(service, port, count)));
-            } catch (IOException e) {
-                LOG.warn(
-                        "failed to serve the health check of Service {} on port {}: {}",
-                        service,
-                        port,
-                        e.getMessage());
-            }
+            var count = new AtomicInteger(endpoints);
+            var servers =
+                    addresses.stream()
+                            .map(each ->
+                                    RetryingSocketBinder.start(
+                                            new InetSocketAddress(each, port),
+                                            address -> serve(service, address, count)))
+                            .toList();
+            checks.put(service, new Check(port, count, servers));
         }
     }
 
-    private HttpServer serve(ObjectKey service, int port, AtomicInteger endpoints)
+    private static Closeable serve(
+            ObjectKey service, InetSocketAddress address, AtomicInteger endpoints)
             throws IOException {
-        var server = HttpServer.create(new InetSocketAddress(port), 0);
+        // A socket fails more cheaply than a server, which leaks its channel if it cannot bind.
+        new ServerSocket(address.getPort(), 1, address.getAddress()).close();
+        var server = HttpServer.create(address, 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> respond(exchange, service, endpoints.get()));
         server.start();
-        return server;
+        return () -> server.stop(0);
     }
 
-    private void respond(HttpExchange exchange, ObjectKey service, int endpoints)
+    private static void respond(HttpExchange exchange, ObjectKey service, int endpoints)
             throws IOException {
         try (exchange) {
-            if (!open.test(exchange.getLocalAddress().getAddress())) {
-                return; // closes the connection
-            }
+
             var body =
                     """
                     {
@@ -109,7 +110,7 @@ final class ServiceHealthServer implements AutoCloseable {
 
     @Override
     public void close() {
-        checks.values().forEach(check -> check.server().stop(0));
+        checks.values().forEach(Check::stop);
         checks.clear();
     }
 }

@@ -10,6 +10,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.network.event.WarningEventReporter;
+import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -65,6 +66,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final PodBridgeConfigurer bridge;
     private final DockerUserChainRule firewall;
     private final ServiceCidrRouteInstaller routes;
+    private final PodRouteGuard podRoute;
     private final ServicePortReader ports;
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
@@ -75,10 +77,13 @@ public final class ServiceProxy implements AutoCloseable {
     private final ServiceHealthServer health;
     private final HostListeningPorts listeningPorts = new HostListeningPorts();
     private final ServiceAddressWarningReporter addressWarnings;
+    private final ObjectIsolation<ObjectKey> isolation = ObjectIsolation.logging("Service");
     private final SyncBarrier syncs = new SyncBarrier();
     private final Timer writes;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private final AtomicBoolean tableLost = new AtomicBoolean();
+    private final AtomicBoolean routesChanged = new AtomicBoolean();
+    private volatile String routeSources = "";
     private volatile boolean rulesWritten;
     private boolean firewallRuleInstalled;
 
@@ -101,14 +106,16 @@ public final class ServiceProxy implements AutoCloseable {
             NftRuleSource extraRules,
             Supplier<String> zone,
             ServiceCidrRouteInstaller routes,
+            PodRouteGuard podRoute,
             WarningEventReporter warningEvents) {
         this.settings = settings;
         this.rules = rules;
-        this.health = new ServiceHealthServer(settings::acceptsAt);
+        this.health = new ServiceHealthServer(settings.listenAddresses());
         this.bridge = bridge;
         this.firewall = firewall;
         this.extraRules = extraRules;
         this.routes = routes;
+        this.podRoute = podRoute;
         this.ports = new ServicePortReader(settings, zone);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class).index(EndpointSliceIndex.INDEX);
@@ -147,6 +154,7 @@ public final class ServiceProxy implements AutoCloseable {
                 extraRules,
                 zone,
                 new ServiceCidrRouteInstaller(host, settings.networks()),
+                new PodRouteGuard(host, settings.podNetwork()),
                 warningEvents);
     }
 
@@ -163,6 +171,7 @@ public final class ServiceProxy implements AutoCloseable {
             List<String> serviceNetworks)
             throws IOException, InterruptedException {
         new ServiceCidrRouteInstaller(host, serviceNetworks).remove();
+        new PodRouteGuard(host, podNetwork).remove();
         DockerUserChainRule.ofServices(host, table, podNetwork).remove();
         host.runNft(NftScriptWriter.remove(table));
     }
@@ -240,8 +249,11 @@ public final class ServiceProxy implements AutoCloseable {
         long round = syncs.begin();
         long begun = System.nanoTime();
         for (var service : drain()) {
-            rules.replace(service.toString(), claimsOrNone(service));
+            rules.replace(
+                    service.toString(),
+                    requireNonNullElse(isolation.call(service, () -> claims(service)), List.of()));
         }
+        isolation.endSync(); // a Service that failed has no rules until it changes
         extraRules.drainChanges().forEach(rules::replace);
         changedHostPorts.forEach((uid, claims) -> {
             rules.replace("/host-ports/" + uid, claims);
@@ -259,8 +271,10 @@ public final class ServiceProxy implements AutoCloseable {
         try {
             rules.write();
             rulesWritten = true;
-            if (!firewallRuleInstalled) {
+            if (routesChanged.getAndSet(false) || !firewallRuleInstalled) {
                 routes.add();
+                routeSources = routeSources();
+                podRoute.ensure();
             }
             if (!firewallRuleInstalled
                     || System.nanoTime() - lastFirewallCheck >= RESYNC_PERIOD.toNanos()) {
@@ -314,6 +328,20 @@ public final class ServiceProxy implements AutoCloseable {
         controller.queue().add(SyncKey.RULES);
     }
 
+    /** Schedules a sync if the host's routes to Pods or Services have changed. Cheap if not. */
+    public void checkRoutes() {
+        if (rulesWritten && !routeSources().equals(routeSources)) {
+            routesChanged.set(true);
+            controller.queue().add(SyncKey.RULES);
+        }
+    }
+
+    private String routeSources() {
+        return PodRouteGuard.sourceFor(settings.podNetwork())
+                + " "
+                + (PodRouteGuard.sourceFor(settings.serviceNetwork()) != null);
+    }
+
     /** Returns whether the last attempt to write the rules succeeded. Does not wait. */
     public boolean hasWritten() {
         return rulesWritten;
@@ -365,16 +393,6 @@ public final class ServiceProxy implements AutoCloseable {
             var all = List.copyOf(changed);
             changed.clear();
             return all;
-        }
-    }
-
-    /** Returns a Service's claims, or logs the error and returns none if the Service is invalid. */
-    private List<NftElementClaim> claimsOrNone(ObjectKey service) {
-        try {
-            return claims(service);
-        } catch (RuntimeException e) {
-            LOG.error("Service {} is unavailable on this host until it changes", service, e);
-            return List.of();
         }
     }
 

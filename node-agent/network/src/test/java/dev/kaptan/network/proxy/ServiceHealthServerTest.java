@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 
 /** The rows "healthCheckNodePort" of {@code service-traffic.tsv}. */
 class ServiceHealthServerTest {
@@ -38,7 +39,7 @@ class ServiceHealthServerTest {
     @Test
     void reportsWhetherThisHostHasEndpoints() throws Exception {
         int port = freePort();
-        try (var checks = new ServiceHealthServer(_ -> true)) {
+        try (var checks = new ServiceHealthServer(List.of("127.0.0.1"))) {
             checks.update(SERVICE, port, 1);
             var healthy = get(port);
             assertThat(healthy.statusCode()).isEqualTo(200);
@@ -64,18 +65,19 @@ class ServiceHealthServerTest {
     }
 
     @Test
-    void aClosedAddressGetsNoResponse() throws Exception {
+    void listensOnlyOnItsAddresses() throws Exception {
         int port = freePort();
-        try (var checks = new ServiceHealthServer(local -> !local.isLoopbackAddress())) {
+        try (var checks = new ServiceHealthServer(List.of("127.0.0.2"))) {
             checks.update(SERVICE, port, 1);
-            assertThatThrownBy(() -> get(port)).isInstanceOf(IOException.class);
+
+            assertThatThrownBy(() -> get(port)).isInstanceOf(ConnectException.class);
         }
     }
 
     @Test
     void aPortInUseDoesNotAffectOtherServices() throws Exception {
         try (var taken = new ServerSocket(0);
-                var checks = new ServiceHealthServer(_ -> true)) {
+                var checks = new ServiceHealthServer(List.of("127.0.0.1"))) {
             checks.update(SERVICE, taken.getLocalPort(), 1);
             int port = freePort();
             checks.update(new ObjectKey("default", "other"), port, 1);

@@ -8,6 +8,7 @@ import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.runtime.host.HostNetworks;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,8 +74,17 @@ public final class EmbeddedEngine {
         }
     }
 
+    /** Like {@link #podRange(Path)}, but chooses among the ranges that remain on the given host. */
+    public static Ipv4Cidr podRange(Path directory, HostNetworks host) {
+        try {
+            return PodCidrAllocator.ofHost().of(new EngineDirectoryLayout(directory), host);
+        } catch (IOException e) {
+            throw EngineSetupErrors.of(e, directory);
+        }
+    }
+
     /**
-     * Assigns the Pod CIDR of a cluster that this host joins.
+     * Assigns a given Pod CIDR, such as that of a cluster that this host joins.
      *
      * @throws ContainerRuntimeException if another cluster on the host uses it
      */

@@ -2,7 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
-import dev.kaptan.runtime.host.KernelRouteReader;
+import dev.kaptan.runtime.host.HostNetworks;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Allocates Pod CIDRs to clusters with an embedded engine. Each gets one that nothing else on the
@@ -20,45 +18,40 @@ import java.util.stream.Stream;
  */
 record PodCidrAllocator(CidrClaims claims) {
 
-    /** The candidate Pod CIDRs: 10.244.0.0/16 to 10.254.0.0/16. */
-    private static final List<Ipv4Cidr> CANDIDATES =
-            IntStream.rangeClosed(244, 254)
-                    .mapToObj(i -> Ipv4Cidr.parseSubnet("10." + i + ".0.0/16"))
-                    .toList();
-
     static PodCidrAllocator ofHost() {
         return new PodCidrAllocator(new CidrClaims(Path.of("/var/lib/kaptan/pod-ranges")));
     }
 
     Ipv4Cidr of(EngineDirectoryLayout files) throws IOException {
+        return of(files, HostNetworks.read());
+    }
+
+    Ipv4Cidr of(EngineDirectoryLayout files, HostNetworks host) throws IOException {
         var chosen = readRecorded(files.podRange());
         if (chosen != null) {
             claims.tryClaim(chosen, files.directory());
             return chosen;
         }
         Files.createDirectories(files.directory());
-        var taken =
-                Stream.concat(KernelRouteReader.read().stream(), rangesOfRunningEngines().stream())
-                        .toList();
-        var range = claims.claimFirst(CANDIDATES, taken, files.directory());
+        var usable = host.reserving(rangesOfRunningEngines()).usable(HostNetworks.POD_CANDIDATES);
+        var range = claims.claimFirst(usable, files.directory());
         if (range == null) {
             throw EngineSetupErrors.unavailable(
-                    "no range of addresses from 10.244.0.0/16 to 10.254.0.0/16 is free for Pods:"
-                            + " remove a cluster or a network that has one");
+                    "no range of addresses is free for Pods: choose one with kaptan up --pod-cidr");
         }
         Files.writeString(files.podRange(), range + "\n");
         return range;
     }
 
-    /** Claims the Pod CIDR of the existing cluster that this host joins. */
+    /** Claims a given Pod CIDR: the user's, or that of the cluster that this host joins. */
     void use(Ipv4Cidr range, EngineDirectoryLayout files) throws IOException {
         if (range.equals(readRecorded(files.podRange()))) {
             claims.tryClaim(range, files.directory());
             return;
         }
-        if (!claims.tryClaim(range, files.directory())) {
+        if (claims.claimFirst(List.of(range), files.directory()) == null) {
             throw EngineSetupErrors.unavailable(
-                    "another cluster on this host already uses the Pod CIDR (%s) of the cluster to join: remove it first"
+                    "another cluster on this host already uses the Pod CIDR (%s) of this one: remove it first"
                             .formatted(range));
         }
         Files.createDirectories(files.directory());
@@ -68,7 +61,7 @@ record PodCidrAllocator(CidrClaims claims) {
     /** Releases an engine's Pod CIDR, even if the file that records it is missing. Idempotent. */
     void release(EngineDirectoryLayout files) throws IOException {
         var range = readRecorded(files.podRange());
-        for (var claimed : range == null ? CANDIDATES : List.of(range)) {
+        for (var claimed : range == null ? HostNetworks.POD_CANDIDATES : List.of(range)) {
             claims.release(claimed, files.directory());
         }
         claims.removeEmptyDirectories();

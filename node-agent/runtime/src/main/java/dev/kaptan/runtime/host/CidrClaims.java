@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Records which cluster on this host owns which CIDR, so that clusters do not overlap. The claims
@@ -23,33 +24,42 @@ import java.util.List;
  */
 public record CidrClaims(Path directory) {
 
+    /** The prefix length that the name of a claim omits. */
+    private static final int USUAL_PREFIX = 16;
+
     /**
      * Claims the first free candidate.
      *
-     * @param taken ranges that must not be overlapped
      * @return null if none is free
      */
-    public @Nullable Ipv4Cidr claimFirst(
-            List<Ipv4Cidr> candidates, List<Ipv4Cidr> taken, Path owner) throws IOException {
-        var occupied = new ArrayList<>(taken);
-        while (true) {
-            var range = firstFree(candidates, occupied);
-            if (range == null || tryClaim(range, owner)) {
+    public @Nullable Ipv4Cidr claimFirst(List<Ipv4Cidr> candidates, Path owner) throws IOException {
+        var taken = ofOthers(owner);
+        for (var range : candidates) {
+            if (taken.stream().noneMatch(range::overlaps) && tryClaim(range, owner)) {
                 return range;
             }
-            occupied.add(range);
         }
+        return null;
     }
 
-    static @Nullable Ipv4Cidr firstFree(List<Ipv4Cidr> candidates, List<Ipv4Cidr> taken) {
-        return candidates.stream()
-                .filter(range -> taken.stream().noneMatch(other -> overlap(range, other)))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static boolean overlap(Ipv4Cidr one, Ipv4Cidr other) {
-        return one.contains(other) || other.contains(one);
+    /** Returns the ranges of the other owners that still exist. */
+    public List<Ipv4Cidr> ofOthers(Path owner) {
+        var ranges = new ArrayList<Ipv4Cidr>();
+        for (var name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
+            try {
+                var present = Path.of(Files.readString(directory.resolve(name)));
+                if (!present.equals(owner) && present.isAbsolute() && Files.isDirectory(present)) {
+                    ranges.add(
+                            Ipv4Cidr.parse(
+                                    name.contains("_")
+                                            ? name.replace('_', '/')
+                                            : name + "/" + USUAL_PREFIX));
+                }
+            } catch (IOException | IllegalArgumentException releasedOrForeign) {
+                // tryClaim decides about a range with this name.
+            }
+        }
+        return ranges;
     }
 
     /**
@@ -113,6 +123,7 @@ public record CidrClaims(Path directory) {
     }
 
     private Path claimFile(Ipv4Cidr range) {
-        return directory.resolve(range.first().toString());
+        return directory.resolve(
+                range.first() + (range.prefix() == USUAL_PREFIX ? "" : "_" + range.prefix()));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,15 +23,13 @@ class CidrClaimsTest {
         return Stream.of(texts).map(Ipv4Cidr::parseSubnet).toList();
     }
 
-    private static @Nullable Ipv4Cidr free(String... taken) {
-        return CidrClaims.firstFree(CANDIDATES, ranges(taken));
-    }
-
     @Test
-    void choosesTheFirstRangeThatOverlapsNothing() {
-        assertThat(free("172.17.0.0/16")).hasToString("10.244.0.0/16");
-        assertThat(free("10.244.3.0/24", "10.245.0.0/16")).hasToString("10.246.0.0/16");
-        assertThat(free("10.0.0.0/8")).isNull();
+    void aRangeThatOverlapsAClaimOfAnotherSizeIsSkipped() throws Exception {
+        var claims = new CidrClaims(directory.resolve("claims"));
+        claims.tryClaim(
+                Ipv4Cidr.parse("10.244.0.0/15"), Files.createDirectory(directory.resolve("owner")));
+
+        assertThat(claims.claimFirst(CANDIDATES, directory)).hasToString("10.246.0.0/16");
     }
 
     @Test
@@ -40,9 +37,9 @@ class CidrClaimsTest {
         var claims = new CidrClaims(directory.resolve("claims"));
         for (var candidate : CANDIDATES) {
             var owner = Files.createDirectory(directory.resolve("of-" + candidate.first()));
-            assertThat(claims.claimFirst(CANDIDATES, List.of(), owner)).isEqualTo(candidate);
+            assertThat(claims.claimFirst(CANDIDATES, owner)).isEqualTo(candidate);
         }
-        assertThat(claims.claimFirst(CANDIDATES, List.of(), directory.resolve("late"))).isNull();
+        assertThat(claims.claimFirst(CANDIDATES, directory.resolve("late"))).isNull();
     }
 
     @Test

@@ -156,6 +156,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             routes.start();
         }
         var probe = NftTableProbe.open(properties.table());
+        probe.alsoRun(proxy::checkRoutes);
         probe.start(
                 proxy::hasWritten,
                 () -> {

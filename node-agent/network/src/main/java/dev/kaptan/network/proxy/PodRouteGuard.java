@@ -1,0 +1,69 @@
+package dev.kaptan.network.proxy;
+
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
+import java.util.List;
+
+/**
+ * Keeps the host's traffic to Pods out of a VPN that uses policy routing, whose rules outrank even
+ * the most specific route of the main table (ADR 81).
+ */
+record PodRouteGuard(PrivilegedHostAccess host, String podNetwork) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PodRouteGuard.class);
+    private static final int ANY_PORT = 9;
+
+    /**
+     * Returns the source address that the kernel chooses for the end of a range, or null if there
+     * is no route. It needs no privileges and sends no packet.
+     */
+    static @Nullable String sourceFor(String network) {
+        var target = InetAddress.ofLiteral(Ipv4Cidr.parse(network).last().plus(-1).toString());
+        try (var channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
+            channel.connect(new InetSocketAddress(target, ANY_PORT));
+            return ((InetSocketAddress) channel.getLocalAddress()).getAddress().getHostAddress();
+        } catch (IOException unreachable) {
+            return null;
+        }
+    }
+
+    private boolean isDiverted() {
+        var bridge = ProxySettings.bridgeAddress(podNetwork);
+        return !bridge.equals(sourceFor(podNetwork))
+                && InterfaceAddresses.allOrEmpty().contains(bridge);
+    }
+
+    /** Adds a routing rule if packets to Pods do not reach the Pod bridge. */
+    void ensure() throws InterruptedException {
+        if (!isDiverted()) {
+            return;
+        }
+        remove();
+        rule("add"); // without a priority, the kernel puts it before all others
+        if (isDiverted()) {
+            LOG.warn(
+                    "another route, such as a VPN's, covers the Pod CIDR {}: disconnect it, or"
+                            + " recreate the cluster with another --pod-cidr",
+                    podNetwork);
+        } else {
+            LOG.info("added a routing rule that keeps {} on the Pod bridge", podNetwork);
+        }
+    }
+
+    void remove() throws InterruptedException {
+        rule("delete");
+    }
+
+    private void rule(String action) throws InterruptedException {
+        host.run(List.of("ip", "rule", action, "to", podNetwork, "lookup", "main"));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.kaptan.runtime.host;
+
+import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The address ranges that this host already uses, and those that remain for a cluster (ADR 81).
+ *
+ * @param routes the destinations of the host's routes; a range may lie inside a wider one, such as
+ *     a VPN's
+ * @param reserved what no range may overlap, such as the host's addresses
+ */
+public record HostNetworks(List<Ipv4Cidr> routes, List<Ipv4Cidr> reserved) {
+
+    /** The Pod CIDRs to try. Docker takes its networks from the lower end of 172.16.0.0/12. */
+    public static final List<Ipv4Cidr> POD_CANDIDATES =
+            Stream.concat(
+                            IntStream.rangeClosed(244, 254).mapToObj("10.%d.0.0/16"::formatted),
+                            IntStream.of(30, 31, 23, 22).mapToObj("172.%d.0.0/16"::formatted))
+                    .map(Ipv4Cidr::parseSubnet)
+                    .toList();
+
+    /** The ranges to try for a Service CIDR and its load balancer range together. */
+    public static final List<Ipv4Cidr> SERVICE_CANDIDATES =
+            Stream.concat(
+                            IntStream.range(48, 64).mapToObj(i -> "10." + 2 * i + ".0.0/15"),
+                            Stream.of("172.28.0.0/15", "172.26.0.0/15", "172.24.0.0/15"))
+                    .map(Ipv4Cidr::parseSubnet)
+                    .toList();
+
+    public HostNetworks {
+        routes = List.copyOf(routes);
+        reserved = List.copyOf(reserved);
+    }
+
+    public static HostNetworks read() throws IOException {
+        return new HostNetworks(KernelRouteReader.read(), addresses());
+    }
+
+    private static List<Ipv4Cidr> addresses() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(Inet4Address.class::isInstance)
+                    .map(each -> new Ipv4Cidr(Ipv4Address.parse(each.getHostAddress()), 32))
+                    .toList();
+        } catch (SocketException noInterfaces) {
+            return List.of();
+        }
+    }
+
+    public HostNetworks reserving(List<Ipv4Cidr> more) {
+        return new HostNetworks(routes, Stream.concat(reserved.stream(), more.stream()).toList());
+    }
+
+    /** Returns the candidates that overlap nothing, and then those inside a wider route. */
+    public List<Ipv4Cidr> usable(List<Ipv4Cidr> candidates) {
+        var possible = candidates.stream().filter(each -> conflict(each) == null).toList();
+        return Stream.concat(
+                        possible.stream().filter(each -> routes.stream().noneMatch(each::overlaps)),
+                        possible.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a network or address that the range cannot coexist with, or null. */
+    public @Nullable Ipv4Cidr conflict(Ipv4Cidr range) {
+        return Stream.concat(
+                        routes.stream().filter(range::contains),
+                        reserved.stream().filter(range::overlaps))
+                .findFirst()
+                .orElse(null);
+    }
+}
