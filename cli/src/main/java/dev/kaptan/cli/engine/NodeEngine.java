@@ -35,10 +35,7 @@ public sealed interface NodeEngine {
             case Docker docker ->
                     DockerRuntime.of(
                             DockerSettings.of(
-                                    node,
-                                    docker.host(),
-                                    docker.network(),
-                                    podRange().toString()));
+                                    node, docker.host(), docker.network(), podRange().toString()));
             case Embedded embedded ->
                     CriRuntime.connect(
                             EmbeddedEngine.client(

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the command lines of a cluster's JVM and of its supervisor. */
 public record JvmCommandLineBuilder(Installation installation) {
@@ -57,8 +59,23 @@ public record JvmCommandLineBuilder(Installation installation) {
         }
         command.add("-XX:TieredStopAtLevel=" + System.getenv().getOrDefault("KAPTAN_TIERED", "4"));
         command.addAll(extraOptions);
-        command.addAll(List.of("-cp", installation.lib() + File.separator + "*", MAIN_CLASS));
+        command.addAll(List.of("-cp", classPath(), MAIN_CLASS));
         return command;
+    }
+
+    /**
+     * The JDK uses the first name resolver on the class path. It must be the store's, not
+     * dnsjava's.
+     */
+    private String classPath() {
+        var jars = Objects.requireNonNullElse(installation.lib().toFile().list(), new String[0]);
+        return Stream.concat(
+                        Stream.of(jars)
+                                .filter(jar -> jar.startsWith("kaptan-state-service-"))
+                                .sorted(),
+                        Stream.of("*"))
+                .map(jar -> installation.lib() + File.separator + jar)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** Returns the supervisor's command line up to and including its main class. */
