@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -288,6 +290,32 @@ class IsolationTrafficTest {
                                     .withShortTimeout()
                                     .request("tcp", TestNetwork.NODE, HOST_PORT))
                     .isEqualTo(EchoClient.TIME_OUT);
+        }
+    }
+
+    /** The path's MTU cannot be discovered if a VPN drops ICMP. */
+    @Test
+    void aPodsSegmentsFitTheRouteOut() throws Exception {
+        install(false);
+        testNetwork.serve(testNetwork.outside, "out", 8099);
+        testNetwork.outside.sh(
+                """
+                nft add table ip vpn
+                nft add chain ip vpn in '{ type filter hook input priority 0; }'
+                nft add rule ip vpn in tcp dport 8099 tcp option maxseg size gt 1260 drop
+                """);
+        testNetwork.node.sh("ip link set lan mtu 1300");
+        try {
+            boolean connected =
+                    testNetwork.pod.call(() -> {
+                        try (var socket = new Socket()) {
+                            socket.connect(new InetSocketAddress("192.168.77.100", 8099), 10_000);
+                            return socket.isConnected();
+                        }
+                    });
+            assertThat(connected).isTrue();
+        } finally {
+            testNetwork.node.sh("ip link set lan mtu 1500");
         }
     }
 }
