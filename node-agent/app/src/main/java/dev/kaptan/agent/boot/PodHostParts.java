@@ -1,4 +1,8 @@
 package dev.kaptan.agent.boot;
+import java.nio.file.LinkOption;
+import java.util.stream.Stream;
+import java.util.List;
+import dev.kaptan.runtime.host.PrivateDirectories;
 
 import dev.kaptan.agent.api.ApiPersistentVolumeReader;
 import dev.kaptan.agent.api.CertificateApiClient;
@@ -39,6 +43,8 @@ import java.util.Map;
 
 /** Wires what a Pod needs on the host: directories, images, volumes and devices. */
 final class PodHostParts {
+private static final List<String> PRIVATE = List.of("pods", "volumes", "snapshots", "image-volumes", "devices");
+
 
     final PodDirectories directories;
     final ResourceFieldResolver resources;
@@ -54,7 +60,7 @@ final class PodHostParts {
         var data = properties.dataDir();
         var client = context.client();
         var clock = context.clock();
-        directories = podDirectories(data);
+        directories = podDirectories(properties);
         resources = resourceFields(properties.nodesOnEngine());
 
         pulledImages = new PulledImageTracker(data, properties.engineDir() != null);
@@ -130,9 +136,10 @@ final class PodHostParts {
         }
     }
 
-    private static PodDirectories podDirectories(Path data) {
-        try {
-            Files.createDirectories(data);
+    private static PodDirectories podDirectories(AgentProperties properties) {
+ var data = properties.dataDir();
+ try { Files.createDirectories(data);
+ restrictAccess(properties);
             return new PodDirectories(data);
         } catch (IOException e) {
             throw new IllegalArgumentException(
@@ -140,7 +147,21 @@ final class PodHostParts {
         }
     }
 
-    private static ResourceFieldResolver resourceFields(int sharers) {
+    /**
+     * Closes the directories that hold volumes, Secrets, checkpoints and hashes of credentials. The
+     * data directory itself may be one that others use too.
+     */
+    private static void restrictAccess(AgentProperties properties) throws IOException {
+        var directories = PRIVATE.stream().map(properties.dataDir()::resolve);
+        for (var each : Stream.concat(directories, Stream.of(properties.pullRecords())).toList()) {
+            if (!properties.simulated() && Files.notExists(each, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createDirectories(each);
+            }
+            PrivateDirectories.restrict(each);
+        }
+    }
+
+private static ResourceFieldResolver resourceFields(int sharers) {
         long millis = Runtime.getRuntime().availableProcessors() * 1000L / sharers;
         return new ResourceFieldResolver(
                 Map.of(

@@ -22,7 +22,7 @@ final class HttpProber {
     private HttpProber() {}
 
     static ProbeOrHookResult run(HTTPGetAction get, ProbeOrHookTarget target, Duration timeout) {
-        var host = isEmpty(get.getHost()) ? target.address() : get.getHost();
+        var host = target.host(get.getHost());
         var path = isEmpty(get.getPath()) ? "/" : get.getPath();
         var url =
                 new HttpUrl(

@@ -26,7 +26,9 @@ public final class ProbeOrHookRunner implements HookRunner {
 
     public ProbeOrHookResult run(Probe probe, ProbeOrHookTarget target, Duration timeout) {
         if (probe.getGrpc() != null) {
-            return GrpcProber.run(probe.getGrpc(), target.address(), timeout);
+            try {
+ return GrpcProber.run(probe.getGrpc(), target.host(null), timeout);
+ } catch (IllegalArgumentException e) { return ProbeOrHookResult.failure(String.valueOf(e.getMessage())); }
         }
         return run(probe.getExec(), probe.getHttpGet(), probe.getTcpSocket(), target, timeout);
     }
@@ -79,7 +81,7 @@ public final class ProbeOrHookRunner implements HookRunner {
     private static ProbeOrHookResult connect(
             TCPSocketAction tcp, ProbeOrHookTarget target, Duration timeout) {
         var host =
-                tcp.getHost() == null || tcp.getHost().isEmpty() ? target.address() : tcp.getHost();
+                target.host(tcp.getHost());
         int port = target.port(tcp.getPort());
         try (var socket = new Socket()) {
             int millis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());

@@ -1,4 +1,5 @@
 package dev.kaptan.agent.handler;
+import org.jspecify.annotations.Nullable;
 
 import dev.kaptan.agent.spec.PodContainer;
 
@@ -9,9 +10,26 @@ import io.fabric8.kubernetes.api.model.IntOrString;
  * The container that a handler runs against.
  *
  * @param containerId the runtime's container ID
- * @param address the Pod IP
+ * @param address the Pod IP; null if the Pod has none, as after the loss of its sandbox
  */
-public record ProbeOrHookTarget(PodContainer container, String containerId, String address) {
+public record ProbeOrHookTarget(PodContainer container, String containerId, @Nullable String address) {
+
+    /**
+     * Returns the host that a handler connects to.
+     *
+     * @param named the handler's {@code host} field
+     * @throws IllegalArgumentException if it is empty and the Pod has no address
+     */
+    String host(@Nullable String named) {
+        if (named != null && !named.isEmpty()) {
+            return named;
+        }
+        if (address == null) {
+            throw new IllegalArgumentException("failed to find networking container: the Pod has no IP address");
+        }
+        return address;
+    }
+
 
     /** Resolves a port number or a named container port. */
     int port(IntOrString port) {

@@ -61,7 +61,7 @@ public final class ProbeManager implements Prober {
     }
 
     @Override
-    public void syncWorkers(Pod pod, ObservedPod observed, String address) {
+    public void syncWorkers(Pod pod, ObservedPod observed, @Nullable String address) {
         var uid = pod.getMetadata().getUid();
         var running = observed.running();
         var ids = running.stream().map(Container::id).collect(Collectors.toSet());

@@ -1,4 +1,5 @@
 package dev.kaptan.agent.probe;
+import org.jspecify.annotations.Nullable;
 
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ProbeResults;
@@ -13,9 +14,9 @@ public interface Prober {
     /**
      * Probes a Pod's running containers from now on, and no others.
      *
-     * @param address the Pod IP
+     * @param address the Pod IP, or null if the Pod has none
      */
-    void syncWorkers(Pod pod, ObservedPod observed, String address);
+    void syncWorkers(Pod pod, ObservedPod observed, @Nullable String address);
 
     /** Returns the probe results of a Pod's running containers, by container ID. */
     Map<String, ProbeResults> health(ObservedPod observed);

@@ -69,7 +69,7 @@ public record ContainerSimulator(PodSource pods, PodScript script)
     }
 
     @Override
-    public void syncWorkers(Pod pod, ObservedPod observed, String address) {}
+    public void syncWorkers(Pod pod, ObservedPod observed, @Nullable String address) {}
 
     @Override
     public void stop(String uid) {}

@@ -1,4 +1,5 @@
 package dev.kaptan.agent.spec;
+import dev.kaptan.runtime.Sandbox;
 
 import dev.kaptan.runtime.PodIdentity;
 
@@ -126,5 +127,18 @@ public final class PodAccessors {
         return status == null || status.getStartTime() == null
                 ? null
                 : Instant.parse(status.getStartTime());
+    }
+
+
+    /**
+     * Returns the address at which the Pod's containers listen, or null if it has none.
+     *
+     * @param sandbox the Pod's latest sandbox
+     */
+    public static @Nullable String address(Pod pod, @Nullable Sandbox sandbox, String hostIp) {
+        if (usesHostNetwork(pod)) {
+            return hostIp;
+        }
+        return sandbox == null ? null : sandbox.ip();
     }
 }

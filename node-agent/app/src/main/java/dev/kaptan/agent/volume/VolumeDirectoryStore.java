@@ -1,4 +1,5 @@
 package dev.kaptan.agent.volume;
+import dev.kaptan.runtime.host.PrivateDirectories;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -50,7 +51,8 @@ public final class VolumeDirectoryStore {
      */
     public Path beginStaging(String name) throws IOException {
         discardStaging(name);
-        return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
+PrivateDirectories.create(root);
+return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
     }
 
     /** Atomically moves the staged directory to its final name. */
@@ -68,13 +70,13 @@ public final class VolumeDirectoryStore {
 
     /**
      * Returns the volume's directory, creating it if necessary. It is world-writable, because
-     * images run as different users.
+     * images run as different users; its parent is private.
      *
      * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public Path create(String name) throws IOException {
         var directory = root.resolve(requireValidName(name));
-        Files.createDirectories(root);
+        PrivateDirectories.create(root);
         try {
             Files.createDirectory(directory);
             AtomicWriter.setMode(directory, MODE);

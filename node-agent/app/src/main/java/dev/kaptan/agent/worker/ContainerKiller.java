@@ -70,9 +70,9 @@ public final class ContainerKiller {
      * Stops the containers and blocks until all have exited.
      *
      * @param pod the Pod when the action was planned; its grace period may be shorter by now
-     * @param address the Pod IP, which preStop hooks connect to
+     * @param address the Pod IP, which preStop hooks connect to; null if it has none
      */
-    void kill(Pod pod, PodAction.KillContainers kill, String address) {
+    void kill(Pod pod, PodAction.KillContainers kill, @Nullable String address) {
         var terminationOrdering = new TerminationOrdering(kill.targets());
         kill.targets().forEach(this::begin);
         var uid = PodAccessors.uid(pod);
@@ -104,9 +104,7 @@ public final class ContainerKiller {
 
     private void killOne(
             Pod pod,
-            PodAction.KillTarget target,
-            String address,
-            TerminationOrdering terminationOrdering) {
+            PodAction.KillTarget target, @Nullable String address, TerminationOrdering terminationOrdering) {
         var container = target.container();
         var termination = Objects.requireNonNull(terminations.get(container.id()));
         events.normal(pod, container.name(), "Killing", target.message());
@@ -123,7 +121,7 @@ public final class ContainerKiller {
     }
 
     private CompletableFuture<Void> preStop(
-            Pod pod, PodAction.KillTarget target, Termination termination, String address) {
+            Pod pod, PodAction.KillTarget target, Termination termination, @Nullable String address) {
         var container = target.container();
         var spec = PodContainer.named(pod, container.name());
         if (spec == null

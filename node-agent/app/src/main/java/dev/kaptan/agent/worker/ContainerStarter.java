@@ -90,7 +90,8 @@ public final class ContainerStarter {
             throw failed(pod, container, "RunContainerError", failure.getMessage());
         }
         events.normal(pod, container.name(), "Started", "Container started");
-        if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address(sandbox)))) {
+        var address = PodAccessors.address(pod, sandbox, hostIp);
+if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
             runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
             throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
         }
@@ -134,7 +135,7 @@ public final class ContainerStarter {
             Sandbox sandbox,
             Image image) {
         try {
-            var addresses = new PodAddresses(hostIp, address(sandbox));
+            var addresses = new PodAddresses(hostIp, PodAccessors.address(pod, sandbox, hostIp));
             var env = environment.of(pod, container, services.variables(pod), addresses);
             var instanceConfig =
                     new ContainerSpecFactory.InstanceConfig(
@@ -149,9 +150,7 @@ public final class ContainerStarter {
         }
     }
 
-    private String address(Sandbox sandbox) {
-        return sandbox.ip() == null ? hostIp : sandbox.ip();
-    }
+    
 
     private String create(Pod pod, PodContainer container, Sandbox sandbox, ContainerSpec spec) {
         try {

@@ -118,9 +118,9 @@ public final class PodActionExecutor {
         return new IllegalStateException("unexpected action for an orphaned Pod: " + podAction);
     }
 
-    private String address(Pod pod) {
+    private @Nullable String address(Pod pod) {
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
-        return sandbox == null || sandbox.ip() == null ? hostIp : sandbox.ip();
+        return PodAccessors.address(pod, sandbox, hostIp);
     }
 
     /** Sets up the Pod's volumes and devices that are not ready yet. */

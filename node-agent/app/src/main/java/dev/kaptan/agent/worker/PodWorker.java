@@ -329,9 +329,8 @@ final class PodWorker implements Runnable {
             context.prober().stop(uid);
             return;
         }
-        var sandbox = observed.latestSandbox();
-        var ip = sandbox == null ? null : sandbox.ip();
-        context.prober().syncWorkers(pod, observed, ip == null ? context.hostIp() : ip);
+        var address = PodAccessors.address(pod, observed.latestSandbox(), context.hostIp());
+context.prober().syncWorkers(pod, observed, address);
     }
 
     private void updateStatus(Pod pod, PodSnapshot view, PodPlan plan) {

@@ -1,4 +1,5 @@
 package dev.kaptan.runtime.embedded;
+import dev.kaptan.runtime.host.PrivateDirectories;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -133,7 +134,8 @@ public final class EmbeddedEngine {
      */
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var lock = DirectoryLock.acquire(files.directory())) {
-            var engineBinaries = new EngineInstaller(settings, progress).programs();
+            PrivateDirectories.restrict(files.directory());
+var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
             removeUnusedLegacyState();
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
