@@ -1,5 +1,7 @@
 package dev.kaptan.cli.engine;
 
+import dev.kaptan.agent.cgroup.CgroupLayout;
+import dev.kaptan.agent.host.HostCgroups;
 import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.runtime.Container;
@@ -82,8 +84,11 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         try (var runtime = engine.connect(directory())) {
             if (runtime != null) {
                 removeAll(runtime, pods);
+                if (engine instanceof NodeEngine.Docker) { // the embedded engine removes its own
+                    HostCgroups.remove(runtime, CgroupLayout.ofDataDir(directory()).root());
+                }
             }
-        } catch (ContainerRuntimeException e) {
+        } catch (ContainerRuntimeException | IOException e) {
             System.err.println(
                     "kaptan: failed to remove the containers of " + node + ": " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent;
 
 import static dev.kaptan.agent.testing.TestPods.bound;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.testing.AgentUnderTest;
@@ -9,8 +10,17 @@ import dev.kaptan.agent.testing.TestPki;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.runtime.memory.SimulatedBehavior;
 import dev.kaptan.testing.Polling;
+
 import io.fabric8.kubernetes.api.model.HTTPGetActionBuilder;
 import io.fabric8.kubernetes.api.model.LifecycleBuilder;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -19,12 +29,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that Pods do not reach the host by accident, and the host's users do not reach Pods. */
 class HostExposureTest {
@@ -41,8 +45,13 @@ class HostExposureTest {
         var leftOpen = Files.createDirectories(directory.resolve("data/volumes"));
         Files.setPosixFilePermissions(leftOpen, PosixFilePermissions.fromString("rwxr-xr-x"));
         api = new TestApiServer();
-        runtime = new InMemoryContainerRuntime(Clock.systemUTC(), spec -> SimulatedBehavior.runsForever()).withImage(IMAGE);
-        agent = AgentUnderTest.start(api, directory.resolve("data"), new TestPki(directory), runtime);
+        runtime =
+                new InMemoryContainerRuntime(
+                                Clock.systemUTC(), spec -> SimulatedBehavior.runsForever())
+                        .withImage(IMAGE);
+        agent =
+                AgentUnderTest.start(
+                        api, directory.resolve("data"), new TestPki(directory), runtime);
         AgentUnderTest.assignPodCidr(api);
     }
 
@@ -53,7 +62,8 @@ class HostExposureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pods", "volumes", "snapshots", "image-volumes", "devices", "image-pulls"})
+    @ValueSource(
+            strings = {"pods", "volumes", "snapshots", "image-volumes", "devices", "image-pulls"})
     void closesTheDirectoriesWithPodDataToOtherUsers(String name) throws Exception {
         var mode = Files.getPosixFilePermissions(directory.resolve("data").resolve(name));
 
@@ -63,20 +73,31 @@ class HostExposureTest {
     @Test
     void failsTheHookOfAPodThatHasLostItsAddress() throws Exception {
         try (var ofHost = ServerSocketChannel.open()) {
-            ofHost.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
-            var get = new HTTPGetActionBuilder().withNewPort(ofHost.socket().getLocalPort()).build();
+            ofHost.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .configureBlocking(false);
+            var get =
+                    new HTTPGetActionBuilder().withNewPort(ofHost.socket().getLocalPort()).build();
             var pod = bound("hooked", IMAGE);
             pod.getSpec().setTerminationGracePeriodSeconds(2L);
-            pod.getSpec().getContainers().getFirst().setLifecycle(
-                    new LifecycleBuilder().withNewPreStop().withHttpGet(get).endPreStop().build());
+            pod.getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .setLifecycle(
+                            new LifecycleBuilder()
+                                    .withNewPreStop()
+                                    .withHttpGet(get)
+                                    .endPreStop()
+                                    .build());
             api.create(pod);
-            Polling.await(SOON).until(() -> "Running".equals(api.pod("hooked").getStatus().getPhase()));
+            Polling.await(SOON)
+                    .until(() -> "Running".equals(api.pod("hooked").getStatus().getPhase()));
 
             runtime.stopSandbox(runtime.sandboxes().getFirst().id());
 
             Polling.await(SOON).until(() -> !api.messages("FailedPreStopHook").isEmpty());
             assertThat(ofHost.accept()).as("a connection to the host").isNull();
-            assertThat(api.messages("FailedPreStopHook").getFirst()).endsWith("the Pod has no IP address");
+            assertThat(api.messages("FailedPreStopHook").getFirst())
+                    .endsWith("the Pod has no IP address");
         }
     }
 }

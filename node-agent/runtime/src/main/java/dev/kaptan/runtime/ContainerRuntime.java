@@ -25,6 +25,9 @@ public interface ContainerRuntime extends AutoCloseable {
      */
     RuntimeInfo info();
 
+    /** Returns the engine's current cgroup driver, for {@link SandboxSpec#cgroupParent()}. */
+    CgroupDriver cgroupDriver();
+
     /**
      * Sets the node's Pod CIDR, from which sandboxes get their addresses. Until it is set, starting
      * a sandbox without host networking fails with {@code ContainerRuntimeException.Kind.NETWORK}.

@@ -14,7 +14,8 @@ import java.util.Map;
  * @param hostname null for the engine's default; must be null with {@code hostNetwork}
  * @param shareProcessNamespace whether containers see each other's processes
  * @param privileged whether any of its containers may be privileged
- * @param cgroupParent null for the engine's default
+ * @param cgroupParent the parent of the sandbox and its containers, in the form of the {@link
+ *     CgroupDriver}; null for the engine's default
  * @param labels extra labels to store with the sandbox
  * @param runtimeHandler the handler from the RuntimeClass; null for the engine's default
  * @param userNamespace whether its users are mapped to unprivileged IDs of the host (KEP-127)
@@ -118,6 +119,25 @@ public record SandboxSpec(
                 labels,
                 runtimeHandler,
                 true);
+    }
+
+    /** Returns a copy with another parent cgroup and other labels. */
+    public SandboxSpec withCgroupParent(String parent, Map<String, String> otherLabels) {
+        return new SandboxSpec(
+                pod,
+                attempt,
+                hostname,
+                hostNetwork,
+                hostPid,
+                hostIpc,
+                shareProcessNamespace,
+                privileged,
+                hostPorts,
+                parent,
+                sysctls,
+                otherLabels,
+                runtimeHandler,
+                userNamespace);
     }
 
     /** Returns a default spec with its own network namespace. */

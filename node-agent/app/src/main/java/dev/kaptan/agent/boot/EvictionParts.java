@@ -29,6 +29,7 @@ final class EvictionParts {
             AgentContext context,
             RuntimeParts base,
             PodHostParts host,
+            CgroupParts cgroups,
             RuntimePodCache view,
             Consumer<String> wake) {
         var properties = context.settings().eviction();
@@ -37,7 +38,10 @@ final class EvictionParts {
         pending = new PendingEvictions(wake, base.events);
         var signals =
                 new SignalObserver(
-                        proc, context.properties().dataDir(), base.runtime::imageDirectory);
+                        proc,
+                        context.properties().dataDir(),
+                        base.runtime::imageDirectory,
+                        cgroups::availableMemory);
         var images =
                 new ImageGcManager(
                         new ImageGarbageCollector(

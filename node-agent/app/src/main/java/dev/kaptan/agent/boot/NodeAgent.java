@@ -11,6 +11,7 @@ import dev.kaptan.agent.boot.server.KubeletApiSources;
 import dev.kaptan.agent.eviction.EvictionManager;
 import dev.kaptan.agent.eviction.PendingEvictions;
 import dev.kaptan.agent.node.NodeInfoCollector;
+import dev.kaptan.agent.node.NodeReservation;
 import dev.kaptan.agent.node.NodeSettings;
 import dev.kaptan.agent.node.NodeStatusReporter;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;
@@ -40,6 +41,7 @@ public final class NodeAgent implements AutoCloseable {
 
     private static final Duration STATIC_POD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration EVICTION_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration CGROUP_INTERVAL = Duration.ofMinutes(1);
 
     private final Cleanups cleanups;
     private final RuntimePodCache view;
@@ -59,10 +61,13 @@ public final class NodeAgent implements AutoCloseable {
         view =
                 new RuntimePodCache(
                         base.runtime, host.podHost::owns, new PlegMetrics(context.meters()));
-        eviction = new EvictionParts(context, base, host, view, this::wake);
-        workers = new PodWorkersFactory(context, base, host, network, view, eviction).create();
+        var cgroups = new CgroupParts(context, base, cleanups);
+        eviction = new EvictionParts(context, base, host, cgroups, view, this::wake);
+        workers =
+                new PodWorkersFactory(context, base, host, network, view, eviction, cgroups.pods())
+                        .create();
         cleanups.add(workers);
-        reporter = reporter(context, base.runtime, network, eviction);
+        reporter = reporter(context, base.runtime, network, eviction, cgroups.reservation);
         loop =
                 new AgentLoop(
                         context.informers(),
@@ -75,7 +80,13 @@ public final class NodeAgent implements AutoCloseable {
                         reporter,
                         eviction.shutdown,
                         logLinker(context.properties(), base.runtime),
-                        otherLoops(context, base, host, eviction, workers),
+                        otherLoops(
+                                context,
+                                base,
+                                host,
+                                eviction,
+                                workers,
+                                () -> cgroups.reconcile(view)),
                         base.threads);
 
         var properties = context.properties();
@@ -125,7 +136,8 @@ public final class NodeAgent implements AutoCloseable {
             AgentContext context,
             ContainerRuntime runtime,
             HostNetwork network,
-            EvictionParts eviction) {
+            EvictionParts eviction,
+            NodeReservation reservation) {
         var properties = context.properties();
         return new NodeStatusReporter(
                 context.client(),
@@ -144,7 +156,8 @@ public final class NodeAgent implements AutoCloseable {
                         properties.listenPort(),
                         properties.nodeLabels(),
                         properties.maxPods(),
-                        properties.nodesOnEngine()),
+                        properties.nodesOnEngine(),
+                        reservation),
                 context.events()::normal,
                 context.events()::warning,
                 runtime::updatePodCidr,
@@ -157,7 +170,8 @@ public final class NodeAgent implements AutoCloseable {
             RuntimeParts base,
             PodHostParts host,
             EvictionParts eviction,
-            PodWorkers workers) {
+            PodWorkers workers,
+            Runnable cgroups) {
         var mirrors =
                 new MirrorPodSyncer(
                         base.statics,
@@ -177,6 +191,7 @@ public final class NodeAgent implements AutoCloseable {
                                 "ephemeral storage limits",
                                 EVICTION_INTERVAL,
                                 eviction.storageLimits::enforce),
+                        new PeriodicTask("cgroups", CGROUP_INTERVAL, cgroups),
                         host.plugins.discovery(base, workers));
     }
 

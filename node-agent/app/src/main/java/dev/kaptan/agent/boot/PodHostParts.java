@@ -1,8 +1,4 @@
 package dev.kaptan.agent.boot;
-import java.nio.file.LinkOption;
-import java.util.stream.Stream;
-import java.util.List;
-import dev.kaptan.runtime.host.PrivateDirectories;
 
 import dev.kaptan.agent.api.ApiPersistentVolumeReader;
 import dev.kaptan.agent.api.CertificateApiClient;
@@ -32,19 +28,23 @@ import dev.kaptan.agent.worker.PodHost;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.runtime.embedded.LocalImageImporter;
+import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.service.Cleanups;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Wires what a Pod needs on the host: directories, images, volumes and devices. */
 final class PodHostParts {
-private static final List<String> PRIVATE = List.of("pods", "volumes", "snapshots", "image-volumes", "devices");
-
+    private static final List<String> PRIVATE =
+            List.of("pods", "volumes", "snapshots", "image-volumes", "devices");
 
     final PodDirectories directories;
     final ResourceFieldResolver resources;
@@ -137,9 +137,10 @@ private static final List<String> PRIVATE = List.of("pods", "volumes", "snapshot
     }
 
     private static PodDirectories podDirectories(AgentProperties properties) {
- var data = properties.dataDir();
- try { Files.createDirectories(data);
- restrictAccess(properties);
+        var data = properties.dataDir();
+        try {
+            Files.createDirectories(data);
+            restrictAccess(properties);
             return new PodDirectories(data);
         } catch (IOException e) {
             throw new IllegalArgumentException(
@@ -161,7 +162,7 @@ private static final List<String> PRIVATE = List.of("pods", "volumes", "snapshot
         }
     }
 
-private static ResourceFieldResolver resourceFields(int sharers) {
+    private static ResourceFieldResolver resourceFields(int sharers) {
         long millis = Runtime.getRuntime().availableProcessors() * 1000L / sharers;
         return new ResourceFieldResolver(
                 Map.of(

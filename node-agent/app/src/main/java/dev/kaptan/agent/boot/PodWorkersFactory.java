@@ -3,6 +3,7 @@ package dev.kaptan.agent.boot;
 import dev.kaptan.agent.admission.PredicateAdmitHandler;
 import dev.kaptan.agent.api.InformerServiceEnvSource;
 import dev.kaptan.agent.boot.metrics.PodWorkerMetrics;
+import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.AppArmorValidator;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.container.SandboxSpecFactory;
@@ -39,7 +40,8 @@ record PodWorkersFactory(
         PodHostParts host,
         HostNetwork network,
         RuntimePodCache view,
-        EvictionParts eviction) {
+        EvictionParts eviction,
+        PodCgroups cgroups) {
 
     PodWorkers create() {
         var properties = context.properties();
@@ -50,7 +52,8 @@ record PodWorkersFactory(
                         base.pods::all,
                         view::of,
                         base.node::allocatable);
-        var resizes = new PodResizer(allocations, base.runtime, base.events, HostMemory.bytes());
+        var resizes =
+                new PodResizer(allocations, cgroups, base.runtime, base.events, HostMemory.bytes());
         var handlers = new ProbeOrHookRunner(base.runtime);
         var hooks =
                 new LifecycleHookRunner(
@@ -111,6 +114,7 @@ record PodWorkersFactory(
                 starts,
                 kills,
                 resizes,
+                cgroups,
                 base.events,
                 network::rules,
                 properties.address(),

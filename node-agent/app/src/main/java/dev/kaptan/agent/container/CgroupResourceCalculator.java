@@ -2,9 +2,11 @@ package dev.kaptan.agent.container;
 
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodResources;
 import dev.kaptan.client.resource.PodQos;
 import dev.kaptan.helpers.resource.QosClass;
 import dev.kaptan.runtime.ContainerResources;
+import dev.kaptan.runtime.cgroup.CgroupLimits;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -21,7 +23,7 @@ public final class CgroupResourceCalculator {
     private static final long SHARES_PER_CPU = 1024;
     private static final long MIN_SHARES = 2;
     private static final long MAX_SHARES = 262_144;
-    private static final long PERIOD_MICROS = 100_000;
+    private static final long PERIOD_MICROS = CgroupLimits.PERIOD_MICROS;
     private static final long MIN_QUOTA_MICROS = 1_000;
     private static final int GUARANTEED_OOM_SCORE = -997;
     private static final int BEST_EFFORT_OOM_SCORE = 1000;
@@ -54,6 +56,19 @@ public final class CgroupResourceCalculator {
                 hugePages(limits));
     }
 
+    /**
+     * Computes the limits of a Pod's cgroup.
+     *
+     * @param pids the limit on its processes; 0 for none
+     */
+    public static CgroupLimits of(PodResources pod, long pids) {
+        return new CgroupLimits(
+                shares(pod.requests().cpuMillis()),
+                quota(pod.limits().cpuMillis()),
+                pod.limits().memoryBytes(),
+                pids);
+    }
+
     /** Returns the huge page limits in bytes, keyed by page size. */
     private static Map<Long, Long> hugePages(Map<String, Quantity> limits) {
         return limits.entrySet().stream()
@@ -69,7 +84,8 @@ public final class CgroupResourceCalculator {
                                 Long::sum));
     }
 
-    private static long shares(long milli) {
+    /** Converts a CPU request in millicores. */
+    public static long shares(long milli) {
         return Math.clamp(milli * SHARES_PER_CPU / 1000, MIN_SHARES, MAX_SHARES);
     }
 

@@ -59,6 +59,15 @@ public record EvictionSettings(
                         .anyMatch(each -> isDiskSpaceSignal(each.signal()) && each.isMet(soon));
     }
 
+    /** Returns the hard threshold of available memory in bytes, or 0 if there is none. */
+    public long hardMemoryThreshold(long capacity) {
+        return EvictionThreshold.parse(evictionHard, Duration.ZERO).stream()
+                .filter(each -> each.signal() == EvictionSignal.MEMORY)
+                .mapToLong(each -> each.minAvailable().of(capacity))
+                .max()
+                .orElse(0);
+    }
+
     private static boolean isDiskSpaceSignal(EvictionSignal signal) {
         return signal.isDiskSignal() && !signal.isCount();
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Reads the host's available memory, disk space, inodes and PIDs for the eviction signals. */
@@ -17,14 +18,22 @@ public final class SignalObserver {
     private final Path procDir;
     private final Path dataDir;
     private final Supplier<@Nullable Path> images;
+    private final Supplier<@Nullable Long> podMemory;
     private volatile @Nullable Path imageDirectory;
 
     /**
      * @param procDir the path of {@code /proc}
      * @param images supplies the engine's image directory, or null if it is unknown or not on this
      *     host
+     * @param podMemory supplies the bytes that the Pods together may still use, or null if they
+     *     have no limit
      */
-    public SignalObserver(Path procDir, Path dataDir, Supplier<@Nullable Path> images) {
+    public SignalObserver(
+            Path procDir,
+            Path dataDir,
+            Supplier<@Nullable Path> images,
+            Supplier<@Nullable Long> podMemory) {
+        this.podMemory = podMemory;
         this.procDir = procDir;
         this.dataDir = dataDir;
         this.images = images;
@@ -98,7 +107,7 @@ public final class SignalObserver {
      */
     private @Nullable SignalObservation processes() {
         try {
-            long most = Math.min(number("sys/kernel/pid_max"), number("sys/kernel/threads-max"));
+            long most = maxProcesses(procDir);
             var load = Files.readString(procDir.resolve("loadavg")).split("[ /]");
             return new SignalObservation(most - Long.parseLong(load[4]), most);
         } catch (IOException notLinux) {
@@ -106,7 +115,13 @@ public final class SignalObserver {
         }
     }
 
-    private long number(String file) throws IOException {
+    /** Returns how many processes and threads the kernel allows. */
+    public static long maxProcesses(Path procDir) throws IOException {
+        return Math.min(
+                number(procDir, "sys/kernel/pid_max"), number(procDir, "sys/kernel/threads-max"));
+    }
+
+    private static long number(Path procDir, String file) throws IOException {
         return Long.parseLong(Files.readString(procDir.resolve(file)).strip());
     }
 
@@ -114,9 +129,11 @@ public final class SignalObserver {
         try {
             var lines = Files.readAllLines(procDir.resolve("meminfo"));
             long available = kib(lines, "MemAvailable:");
+            long forPods = Objects.requireNonNullElse(podMemory.get(), Long.MAX_VALUE);
             return available < 0
                     ? null
-                    : new SignalObservation(available * 1024, kib(lines, "MemTotal:") * 1024);
+                    : new SignalObservation(
+                            Math.min(available * 1024, forPods), kib(lines, "MemTotal:") * 1024);
         } catch (IOException notLinux) {
             return null;
         }

@@ -27,8 +27,10 @@ public final class ProbeOrHookRunner implements HookRunner {
     public ProbeOrHookResult run(Probe probe, ProbeOrHookTarget target, Duration timeout) {
         if (probe.getGrpc() != null) {
             try {
- return GrpcProber.run(probe.getGrpc(), target.host(null), timeout);
- } catch (IllegalArgumentException e) { return ProbeOrHookResult.failure(String.valueOf(e.getMessage())); }
+                return GrpcProber.run(probe.getGrpc(), target.host(null), timeout);
+            } catch (IllegalArgumentException e) {
+                return ProbeOrHookResult.failure(String.valueOf(e.getMessage()));
+            }
         }
         return run(probe.getExec(), probe.getHttpGet(), probe.getTcpSocket(), target, timeout);
     }
@@ -80,8 +82,7 @@ public final class ProbeOrHookRunner implements HookRunner {
 
     private static ProbeOrHookResult connect(
             TCPSocketAction tcp, ProbeOrHookTarget target, Duration timeout) {
-        var host =
-                target.host(tcp.getHost());
+        var host = target.host(tcp.getHost());
         int port = target.port(tcp.getPort());
         try (var socket = new Socket()) {
             int millis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());

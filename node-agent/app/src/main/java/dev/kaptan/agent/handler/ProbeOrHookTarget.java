@@ -1,10 +1,11 @@
 package dev.kaptan.agent.handler;
-import org.jspecify.annotations.Nullable;
 
 import dev.kaptan.agent.spec.PodContainer;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The container that a handler runs against.
@@ -12,7 +13,8 @@ import io.fabric8.kubernetes.api.model.IntOrString;
  * @param containerId the runtime's container ID
  * @param address the Pod IP; null if the Pod has none, as after the loss of its sandbox
  */
-public record ProbeOrHookTarget(PodContainer container, String containerId, @Nullable String address) {
+public record ProbeOrHookTarget(
+        PodContainer container, String containerId, @Nullable String address) {
 
     /**
      * Returns the host that a handler connects to.
@@ -25,11 +27,11 @@ public record ProbeOrHookTarget(PodContainer container, String containerId, @Nul
             return named;
         }
         if (address == null) {
-            throw new IllegalArgumentException("failed to find networking container: the Pod has no IP address");
+            throw new IllegalArgumentException(
+                    "failed to find networking container: the Pod has no IP address");
         }
         return address;
     }
-
 
     /** Resolves a port number or a named container port. */
     int port(IntOrString port) {

@@ -12,6 +12,7 @@ import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.SandboxSpec;
 import dev.kaptan.runtime.SecurityContext;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.runtime.cgroup.RootCommands;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
 
 import org.jspecify.annotations.Nullable;
@@ -23,24 +24,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Runs host programs in a helper container on the host network. This requires access to Docker, but
  * not root. The container idles between calls and is removed by {@link #close}.
  */
-public final class HelperContainerHostAccess implements PrivilegedHostAccess, AutoCloseable {
+public final class HelperContainerHostAccess
+        implements PrivilegedHostAccess, RootCommands, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path SCRATCH = Path.of("/kaptan");
     private static final String HOST = "/host";
+    private static final Path SYSTEMD = Path.of("/run/systemd");
 
     /** The directories that hold programs and their libraries, on any distribution. */
     private static final List<String> PROGRAM_DIRECTORIES =
             List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc");
 
     private final ContainerRuntime runtime;
-    private final Path scratch;
+    private final @Nullable Path scratch;
     private final @Nullable Path tools;
     private final PodIdentity identity;
     private @Nullable String container;
@@ -48,21 +52,41 @@ public final class HelperContainerHostAccess implements PrivilegedHostAccess, Au
     /**
      * @param name a unique name for the cluster, since several clusters may share a container
      *     engine
-     * @param scratch a directory that has the same path for the agent and the engine
+     * @param scratch a directory that has the same path for the agent and the engine; null for a
+     *     container that manages cgroups instead of the network
      * @param tools the directory of the {@link NetworkToolsFetcher}, or null
      */
     public HelperContainerHostAccess(
-            ContainerRuntime runtime, String name, Path scratch, @Nullable Path tools) {
+            ContainerRuntime runtime, String name, @Nullable Path scratch, @Nullable Path tools) {
         this.tools = tools;
         this.runtime = runtime;
         this.scratch = scratch;
         this.identity = new PodIdentity("kube-system", "host-access", "host-access-" + name);
     }
 
+    /** Returns access to the host's cgroup files and its systemd. */
+    static HelperContainerHostAccess forCgroups(ContainerRuntime runtime, String name) {
+        return new HelperContainerHostAccess(runtime, name, null, null);
+    }
+
+    @Override
+    public synchronized void runAsRoot(List<String> command) throws IOException {
+        var result = exec(command);
+        if (result.exitCode() != 0) {
+            throw new IOException(result.text().strip());
+        }
+    }
+
+    @Override
+    public Path visiblePath(Path file) {
+        return Path.of(HOST + file);
+    }
+
     @Override
     public synchronized String runNft(String script) throws IOException {
-        Files.createDirectories(scratch);
-        Files.writeString(scratch.resolve("rules"), script);
+        var directory = Objects.requireNonNull(scratch);
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve("rules"), script);
         var result = exec(List.of("nft", "-f", SCRATCH.resolve("rules").toString()));
         if (result.exitCode() != 0) {
             throw new IOException(
@@ -119,11 +143,13 @@ public final class HelperContainerHostAccess implements PrivilegedHostAccess, Au
         return known;
     }
 
+    /** systemd accepts calls on its private socket only from its own PID namespace. */
     private String start() {
+        boolean hostPid = scratch == null && Files.isDirectory(SYSTEMD);
         var sandbox =
                 runtime.runSandbox(
                         new SandboxSpec(
-                                identity, 0, null, true, false, false, false, false, List.of(),
+                                identity, 0, null, true, hostPid, false, false, false, List.of(),
                                 null, Map.of(), Map.of()));
         var reference = BuiltInImage.PAUSE.reference();
         var image = runtime.image(reference);
@@ -176,7 +202,11 @@ public final class HelperContainerHostAccess implements PrivilegedHostAccess, Au
         }
         mounts.add(Mount.readWrite("/proc", HOST + "/proc"));
         mounts.add(Mount.readWrite("/sys", HOST + "/sys"));
-        mounts.add(Mount.readOnly(scratch.toString(), SCRATCH.toString()));
+        if (scratch != null) {
+            mounts.add(Mount.readOnly(scratch.toString(), SCRATCH.toString()));
+        } else if (Files.isDirectory(SYSTEMD)) {
+            mounts.add(Mount.readOnly(SYSTEMD.toString(), SYSTEMD.toString()));
+        }
         return mounts;
     }
 

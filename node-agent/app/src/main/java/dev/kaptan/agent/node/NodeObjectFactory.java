@@ -95,18 +95,21 @@ final class NodeObjectFactory {
     }
 
     NodeStatus status(ObservedNode observed, List<NodeCondition> before, Instant now) {
+        long hugePages = observed.hugePages().values().stream().mapToLong(Long::longValue).sum();
         return new NodeStatusBuilder()
                 .withAddresses(
                         new NodeAddress(settings.address(), "InternalIP"),
                         new NodeAddress(settings.name(), "Hostname"))
-                .withCapacity(resources(observed, 1, 0))
+                .withCapacity(resources(observed, 1, memory(observed)))
                 .withAllocatable(
                         resources(
                                 observed,
                                 settings.nodesOnEngine(),
-                                observed.hugePages().values().stream()
-                                        .mapToLong(Long::longValue)
-                                        .sum()))
+                                settings.reservation()
+                                        .allocatableMemory(
+                                                memory(observed),
+                                                hugePages,
+                                                settings.nodesOnEngine())))
                 .withConditions(NodeConditionGenerator.of(observed, before, now))
                 .withNewDaemonEndpoints()
                 .withNewKubeletEndpoint(settings.kubeletPort())
@@ -124,20 +127,23 @@ final class NodeObjectFactory {
     /**
      * Returns this node's resources: the host's, divided evenly among the nodes that share it.
      *
-     * @param reserved bytes of memory set aside for huge pages
+     * @param memory this node's bytes of memory
      */
-    private Map<String, Quantity> resources(ObservedNode observed, int nodeCount, long reserved) {
+    private Map<String, Quantity> resources(ObservedNode observed, int nodeCount, long memory) {
         var resources = new LinkedHashMap<String, Quantity>();
         var runtime = observed.runtime();
         resources.put("cpu", cpus(runtime == null ? 0 : runtime.cpus(), nodeCount));
         resources.put("ephemeral-storage", quantity(observed.diskBytes() / nodeCount / 1024, "Ki"));
         observed.hugePages()
                 .forEach((name, bytes) -> resources.put(name, pages(name, bytes, nodeCount)));
-        long memory =
-                runtime == null ? 0 : Math.max(0, runtime.memoryBytes() - reserved) / nodeCount;
+
         resources.put("memory", quantity(memory / 1024, "Ki"));
         resources.put("pods", quantity(settings.maxPods(), ""));
         return resources;
+    }
+
+    private static long memory(ObservedNode observed) {
+        return observed.runtime() == null ? 0 : observed.runtime().memoryBytes();
     }
 
     private static Quantity cpus(long cpus, int nodeCount) {

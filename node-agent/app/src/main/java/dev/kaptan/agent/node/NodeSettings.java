@@ -19,7 +19,8 @@ public record NodeSettings(
         int kubeletPort,
         Map<String, String> labels,
         int maxPods,
-        int nodesOnEngine) {
+        int nodesOnEngine,
+        NodeReservation reservation) {
 
     public NodeSettings {
         labels = Map.copyOf(labels);

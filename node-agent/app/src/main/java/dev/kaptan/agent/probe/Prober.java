@@ -1,10 +1,11 @@
 package dev.kaptan.agent.probe;
-import org.jspecify.annotations.Nullable;
 
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ProbeResults;
 
 import io.fabric8.kubernetes.api.model.Pod;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.simulated;
 
 import dev.kaptan.agent.admission.PredicateAdmitHandler.NodeSource;
+import dev.kaptan.agent.node.NodeReservation;
 import dev.kaptan.agent.node.NodeSettings;
 import dev.kaptan.agent.node.SimulatedNodeReporter;
 import dev.kaptan.client.cache.CacheIndex;
@@ -44,7 +45,16 @@ final class SimulatedNode implements NodeSource {
         this.nodes = nodes;
         this.pods = pods;
         this.context = context;
-        var settings = new NodeSettings(name, ADDRESS, ADDRESS, KUBELET_PORT, labels, MAX_PODS, 1);
+        var settings =
+                new NodeSettings(
+                        name,
+                        ADDRESS,
+                        ADDRESS,
+                        KUBELET_PORT,
+                        labels,
+                        MAX_PODS,
+                        1,
+                        NodeReservation.NONE);
         reporter =
                 new SimulatedNodeReporter(
                         context.client(), settings, ContainerSimulator.NODE, context.clock());

@@ -6,6 +6,7 @@ import dev.kaptan.agent.api.ApiConfigMapAndSecretSource;
 import dev.kaptan.agent.api.ApiRuntimeClassResolver;
 import dev.kaptan.agent.api.PodApiClient;
 import dev.kaptan.agent.api.PodEventRecorder;
+import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.AppArmorValidator;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.container.SandboxSpecFactory;
@@ -68,7 +69,7 @@ record SimulatedPodWorkersFactory(
         var allocations =
                 new AllocationManager(
                         new AllocationCheckpoints(uid -> null), pods, cache::of, node::allocatable);
-        var resizer = new PodResizer(allocations, runtime, events, MEMORY);
+        var resizer = new PodResizer(allocations, PodCgroups.NONE, runtime, events, MEMORY);
         var evictions = new PendingEvictions(cache::requestSync, events);
         var evictionState = evictions.state(pod -> null);
         var workers =
@@ -114,6 +115,7 @@ record SimulatedPodWorkersFactory(
                 new ContainerKiller(
                         simulator.pods(), runtime, hooks, events, threads, context.clock()),
                 resizer,
+                PodCgroups.NONE,
                 events,
                 () -> PodNetworkRules.NONE,
                 SimulatedNode.ADDRESS,

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.spec;
-import dev.kaptan.runtime.Sandbox;
 
 import dev.kaptan.runtime.PodIdentity;
+import dev.kaptan.runtime.Sandbox;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -128,7 +128,6 @@ public final class PodAccessors {
                 ? null
                 : Instant.parse(status.getStartTime());
     }
-
 
     /**
      * Returns the address at which the Pod's containers listen, or null if it has none.

@@ -3,6 +3,7 @@ package dev.kaptan.agent.status;
 import dev.kaptan.agent.plan.PodLifecycleState;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.PodResources;
 import dev.kaptan.client.resource.PodQos;
 
 import io.fabric8.kubernetes.api.model.HostIP;
@@ -47,6 +48,11 @@ public final class PodStatusGenerator {
                         .withObservedGeneration(pod.getMetadata().getGeneration());
         keepClaims(status, pod.getStatus());
         addIp(status, ip(input));
+        var enforced = view.resizing().podResources();
+        if (enforced != null) {
+            status.withResources(enforced.requirements())
+                    .withAllocatedResources(PodResources.of(pod).allocated());
+        }
         addReason(status, input, phase);
         return status.build();
     }

@@ -1,4 +1,5 @@
 package dev.kaptan.agent.volume;
+
 import dev.kaptan.runtime.host.PrivateDirectories;
 
 import java.io.IOException;
@@ -51,8 +52,8 @@ public final class VolumeDirectoryStore {
      */
     public Path beginStaging(String name) throws IOException {
         discardStaging(name);
-PrivateDirectories.create(root);
-return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
+        PrivateDirectories.create(root);
+        return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
     }
 
     /** Atomically moves the staged directory to its final name. */

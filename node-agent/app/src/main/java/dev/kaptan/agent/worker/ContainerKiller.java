@@ -104,7 +104,9 @@ public final class ContainerKiller {
 
     private void killOne(
             Pod pod,
-            PodAction.KillTarget target, @Nullable String address, TerminationOrdering terminationOrdering) {
+            PodAction.KillTarget target,
+            @Nullable String address,
+            TerminationOrdering terminationOrdering) {
         var container = target.container();
         var termination = Objects.requireNonNull(terminations.get(container.id()));
         events.normal(pod, container.name(), "Killing", target.message());
@@ -121,7 +123,10 @@ public final class ContainerKiller {
     }
 
     private CompletableFuture<Void> preStop(
-            Pod pod, PodAction.KillTarget target, Termination termination, @Nullable String address) {
+            Pod pod,
+            PodAction.KillTarget target,
+            Termination termination,
+            @Nullable String address) {
         var container = target.container();
         var spec = PodContainer.named(pod, container.name());
         if (spec == null

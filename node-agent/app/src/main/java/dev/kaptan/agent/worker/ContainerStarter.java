@@ -91,7 +91,7 @@ public final class ContainerStarter {
         }
         events.normal(pod, container.name(), "Started", "Container started");
         var address = PodAccessors.address(pod, sandbox, hostIp);
-if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
+        if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
             runtime.stopContainer(id, PodAccessors.gracePeriod(pod));
             throw new ContainerStartException("PostStartHookError", "PostStartHook failed");
         }
@@ -149,8 +149,6 @@ if (!hooks.postStart(pod, new ProbeOrHookTarget(container, id, address))) {
             throw failed(pod, container, "CreateContainerConfigError", e.getMessage());
         }
     }
-
-    
 
     private String create(Pod pod, PodContainer container, Sandbox sandbox, ContainerSpec spec) {
         try {

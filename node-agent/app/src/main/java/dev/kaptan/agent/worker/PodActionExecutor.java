@@ -1,5 +1,6 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodAction;
@@ -32,6 +33,7 @@ public final class PodActionExecutor {
     private final ContainerStarter starter;
     private final ContainerKiller killer;
     private final PodResizer resizes;
+    private final PodCgroups cgroups;
     private final PodDeviceActions devices;
     private final PodEventSink events;
     private final Supplier<PodNetworkRules> network;
@@ -46,6 +48,7 @@ public final class PodActionExecutor {
             ContainerStarter starter,
             ContainerKiller killer,
             PodResizer resizes,
+            PodCgroups cgroups,
             PodEventSink events,
             Supplier<PodNetworkRules> network,
             String hostIp,
@@ -58,6 +61,7 @@ public final class PodActionExecutor {
         this.starter = starter;
         this.killer = killer;
         this.resizes = resizes;
+        this.cgroups = cgroups;
         this.devices = new PodDeviceActions(host, events);
         this.events = events;
         this.network = network;
@@ -144,6 +148,7 @@ public final class PodActionExecutor {
      */
     private void remove(String uid) {
         devices.release(uid);
+        cgroups.remove(uid);
         host.remove(uid);
     }
 
@@ -157,8 +162,12 @@ public final class PodActionExecutor {
         runVolumeAction(pod, host::refreshVolumes);
     }
 
-    /** Releases the volumes and devices of a Pod whose containers have terminated permanently. */
+    /**
+     * Releases the cgroup, volumes and devices of a Pod whose containers have terminated
+     * permanently.
+     */
     void release(Pod pod) {
+        cgroups.remove(PodAccessors.uid(pod));
         devices.release(pod);
         try {
             host.releaseVolumes(PodAccessors.uid(pod));
@@ -198,7 +207,7 @@ public final class PodActionExecutor {
 
     private void createSandbox(Pod pod, int attempt) {
         try {
-            runtime.runSandbox(sandboxes.of(pod, attempt));
+            runtime.runSandbox(cgroups.create(pod, sandboxes.of(pod, attempt)));
         } catch (ContainerRuntimeException | PodConfigException failure) {
             events.warning(
                     pod,
@@ -209,6 +218,9 @@ public final class PodActionExecutor {
         }
         view.relist();
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
+        // Only now, so that a low CPU limit does not slow the sandbox's start. The next sync
+        // reports a failure.
+        cgroups.sync(pod, sandbox, false);
         if (sandbox != null && sandbox.ip() != null) {
             network.get().admit(pod, sandbox.ip());
         }

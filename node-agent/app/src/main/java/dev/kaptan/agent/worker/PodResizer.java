@@ -1,5 +1,6 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.CgroupResourceCalculator;
 import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.PodSnapshot;
@@ -14,10 +15,12 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import io.fabric8.kubernetes.api.model.Pod;
 
 import java.util.HashMap;
+import java.util.Map;
 
 /** Resizes running Pods in place and records the events (KEP-1287). */
 public final class PodResizer {
     private final AllocationManager allocations;
+    private final PodCgroups cgroups;
     private final ContainerRuntime runtime;
     private final PodEventSink events;
     private final long nodeMemory;
@@ -29,10 +32,12 @@ public final class PodResizer {
      */
     public PodResizer(
             AllocationManager allocations,
+            PodCgroups cgroups,
             ContainerRuntime runtime,
             PodEventSink events,
             long nodeMemory) {
         this.allocations = allocations;
+        this.cgroups = cgroups;
         this.runtime = runtime;
         this.events = events;
         this.nodeMemory = nodeMemory;
@@ -61,13 +66,48 @@ public final class PodResizer {
         if (reason == null) {
             workerState.isNewlyRejected("");
         }
+
+        var sizes = sizes(observed);
+        var enforced = syncCgroup(response.pod(), observed, sizes, workerState);
         workerState.resizing(
                 new ResizeState(
-                        sizes(observed),
+                        sizes,
+                        enforced.resources(),
                         reason,
                         response.message(),
                         workerState.resizing().error()));
+        workerState.setCgroupFailed(enforced.error() != null);
         return response.pod();
+    }
+
+    /** Raises the Pod's limits before those of its containers, and lowers them afterwards. */
+    private PodCgroups.Enforcement syncCgroup(
+            Pod pod,
+            ObservedPod observed,
+            Map<String, ResizableResources> sizes,
+            PodWorkerState workerState) {
+        var enforced =
+                cgroups.sync(
+                        pod,
+                        observed.latestSandbox(),
+                        ResizeState.hasPendingContainers(pod, observed, sizes));
+        var error = enforced.error();
+        if (error != null && enforced.resources() != null) {
+            reportError(pod, error, workerState);
+        } else if (error != null && !workerState.cgroupFailed()) {
+            events.warning(
+                    pod,
+                    null,
+                    "FailedCreatePodContainer",
+                    "the limits of the Pod as a whole are not enforced: " + error);
+        }
+        return enforced;
+    }
+
+    private void reportError(Pod pod, String error, PodWorkerState workerState) {
+        if (workerState.resizeFailed(error)) {
+            events.warning(pod, null, "ResizeError", ResizeEventMessage.of("error", pod, error));
+        }
     }
 
     private HashMap<String, ResizableResources> sizes(ObservedPod observed) {
@@ -110,11 +150,7 @@ public final class PodResizer {
             runtime.updateResources(
                     container.id(), CgroupResourceCalculator.of(pod, desired, nodeMemory));
         } catch (ContainerRuntimeException failure) {
-            var words = String.valueOf(failure.getMessage());
-            if (workerState.resizeFailed(words)) {
-                events.warning(
-                        pod, null, "ResizeError", ResizeEventMessage.of("error", pod, words));
-            }
+            reportError(pod, String.valueOf(failure.getMessage()), workerState);
             throw failure;
         }
         allocations.recordApplied(container, size);

@@ -248,9 +248,12 @@ final class PodWorker implements Runnable {
         return context.clock().instant().plus(workerState.hasWritten() ? Duration.ZERO : MAX_RETRY);
     }
 
-    /** Returns when to retry a deferred resize, or {@code Instant.MAX} if there is none. */
+    /**
+     * Returns when to retry a deferred resize or a cgroup update, or {@code Instant.MAX} if there
+     * is none.
+     */
     private Instant deferredResizeRetryTime(PodSnapshot view) {
-        return "Deferred".equals(view.resizing().pendingReason())
+        return "Deferred".equals(view.resizing().pendingReason()) || workerState.cgroupFailed()
                 ? context.clock().instant().plus(RESIZE_RETRY)
                 : Instant.MAX;
     }
@@ -330,7 +333,7 @@ final class PodWorker implements Runnable {
             return;
         }
         var address = PodAccessors.address(pod, observed.latestSandbox(), context.hostIp());
-context.prober().syncWorkers(pod, observed, address);
+        context.prober().syncWorkers(pod, observed, address);
     }
 
     private void updateStatus(Pod pod, PodSnapshot view, PodPlan plan) {

@@ -31,6 +31,7 @@ final class PodWorkerState {
     private @Nullable Pod written;
     private ResizeState resizing = ResizeState.NONE;
     private boolean resizeInProgress;
+    private boolean cgroupFailed;
     private String rejectedResize = "";
 
     Map<String, String> messages() {
@@ -88,8 +89,21 @@ final class PodWorkerState {
         boolean changed = error != null && !error.equals(resizing.error());
         resizing =
                 new ResizeState(
-                        resizing.sizes(), resizing.pendingReason(), resizing.message(), error);
+                        resizing.sizes(),
+                        resizing.podResources(),
+                        resizing.pendingReason(),
+                        resizing.message(),
+                        error);
         return changed;
+    }
+
+    /** Returns whether the last sync could not apply the limits of the Pod's cgroup. */
+    boolean cgroupFailed() {
+        return cgroupFailed;
+    }
+
+    void setCgroupFailed(boolean failed) {
+        cgroupFailed = failed;
     }
 
     /** Records whether a resize is in progress and returns the previous value. */

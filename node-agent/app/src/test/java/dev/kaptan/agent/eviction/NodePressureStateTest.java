@@ -102,7 +102,7 @@ class NodePressureStateTest {
         Files.writeString(kernel.resolve("sys/kernel/pid_max"), "32768\n");
         Files.writeString(kernel.resolve("sys/kernel/threads-max"), "127000\n");
         Files.writeString(kernel.resolve("loadavg"), "0.10 0.20 0.30 2/768 12345\n");
-        var signalObserver = new SignalObserver(kernel, kernel, () -> null).observe();
+        var signalObserver = new SignalObserver(kernel, kernel, () -> null, () -> null).observe();
         assertThat(signalObserver)
                 .containsEntry(EvictionSignal.PIDS, new SignalObservation(32_000, 32_768));
         assertThat(signalObserver)
@@ -254,5 +254,14 @@ class NodePressureStateTest {
                         "Pod ephemeral local storage usage exceeds the total limit of containers"
                                 + " 100Mi. ");
         assertThat(excess(limited("0", "1Gi"), 400, 400, 40)).as("0 is no limit").isNull();
+    }
+
+    @Test
+    void observesTheMemoryThatThePodsMayStillUse(@TempDir Path proc) throws IOException {
+        Files.writeString(proc.resolve("meminfo"), "MemTotal: 8 kB\nMemAvailable: 4 kB\n");
+
+        var observed = new SignalObserver(proc, proc, () -> null, () -> 100L).observe();
+
+        assertThat(observed).containsEntry(EvictionSignal.MEMORY, new SignalObservation(100, 8192));
     }
 }

@@ -55,7 +55,14 @@ class NodeObjectFactoryTest {
     private static NodeObjectFactory object(int nodesOnEngine) {
         return new NodeObjectFactory(
                 new NodeSettings(
-                        "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, nodesOnEngine),
+                        "n",
+                        "127.0.0.1",
+                        "127.0.0.1",
+                        10250,
+                        Map.of(),
+                        110,
+                        nodesOnEngine,
+                        NodeReservation.NONE),
                 () -> 37);
     }
 
@@ -74,7 +81,15 @@ class NodeObjectFactoryTest {
     void annotatesTheAgentAddressOnlyWhileItDiffers() {
         var apart =
                 new NodeObjectFactory(
-                        new NodeSettings("n", "10.244.0.1", "127.0.0.2", 10250, Map.of(), 110, 1),
+                        new NodeSettings(
+                                "n",
+                                "10.244.0.1",
+                                "127.0.0.2",
+                                10250,
+                                Map.of(),
+                                110,
+                                1,
+                                NodeReservation.NONE),
                         () -> 37);
         var others = Map.of("example.com/rack", "7");
         var output = apart.annotations(others);
@@ -84,6 +99,20 @@ class NodeObjectFactoryTest {
         assertThat(object(1).annotations(output)).isEqualTo(others);
         assertThat(apart.status(facts(null), List.of(), NOW).getAddresses().getFirst().getAddress())
                 .isEqualTo("10.244.0.1");
+    }
+
+    @Test
+    void keepsTheReservationAndTheEvictionThresholdFromPods() {
+        var reservation = new NodeReservation(null, capacity -> 100 << 20);
+        var settings =
+                new NodeSettings(
+                        "n", "127.0.0.1", "127.0.0.1", 10250, Map.of(), 110, 2, reservation);
+
+        var status = new NodeObjectFactory(settings, () -> 37).status(facts(null), List.of(), NOW);
+
+        assertThat(status.getCapacity()).containsEntry("memory", new Quantity("3Gi"));
+        assertThat(status.getAllocatable()).containsEntry("memory", new Quantity("1052Mi"));
+        assertThat(reservation.podMemoryLimit(16L << 30, 1)).isEqualTo(15L << 30);
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class FakePodRuntime {
                 backOffs,
                 failures,
                 health,
-                new ResizeState(sizes, null, null, null),
+                new ResizeState(sizes, null, null, null, null),
                 eviction,
                 NOW);
     }

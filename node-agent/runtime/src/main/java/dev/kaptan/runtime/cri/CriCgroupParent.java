@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.kaptan.cri.api.Cri.StatusRequest;
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
@@ -28,20 +29,27 @@ record CriCgroupParent(CriClient criClient, @Nullable String configured) {
         if (configured != null) {
             return "/" + configured;
         }
+        return driver(handler) == CgroupDriver.SYSTEMD ? "/kubepods.slice" : "";
+    }
+
+    /** Reads the driver from containerd's configuration. That of other engines is unknown. */
+    CgroupDriver driver(String handler) {
+        if (configured != null) {
+            return CgroupDriver.CGROUPFS;
+        }
         // The CRI's RuntimeConfig call also reports the driver, but only from containerd 2.0.
         var request = StatusRequest.newBuilder().setVerbose(true).build();
         var status = criClient.runtime(Kind.CREATE, cri -> cri.status(request));
-        return usesSystemd(status.getInfoOrDefault("config", "{}"), handler)
-                ? "/kubepods.slice"
-                : "";
-    }
-
-    /** Reads the driver from containerd's configuration. Returns false for other engines. */
-    private static boolean usesSystemd(String config, String handler) {
         try {
-            var containerd = JSON.readTree(config).path("containerd");
+            var containerd =
+                    JSON.readTree(status.getInfoOrDefault("config", "{}")).path("containerd");
+            if (containerd.isMissingNode()) {
+                return CgroupDriver.UNKNOWN;
+            }
             var name = handler.isEmpty() ? containerd.path("defaultRuntimeName").asText() : handler;
-            return containerd.path("runtimes").path(name).at("/options/SystemdCgroup").asBoolean();
+            return containerd.path("runtimes").path(name).at("/options/SystemdCgroup").asBoolean()
+                    ? CgroupDriver.SYSTEMD
+                    : CgroupDriver.CGROUPFS;
         } catch (JsonProcessingException e) {
             throw ContainerRuntimeException.of(
                     Kind.CREATE, "the engine's configuration is not valid JSON", e);

@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.cri;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -99,6 +100,11 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public RuntimeInfo info() {
         return infoReader.read();
+    }
+
+    @Override
+    public CgroupDriver cgroupDriver() {
+        return sandboxes.cgroupDriver();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.kaptan.cri.api.Cri.RemovePodSandboxRequest;
 import dev.kaptan.cri.api.Cri.RunPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.StopPodSandboxRequest;
 import dev.kaptan.cri.api.Cri.UserNamespace;
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Sandbox;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Manages the sandboxes of this node over the CRI. */
 final class CriSandboxClient {
@@ -55,6 +57,10 @@ final class CriSandboxClient {
         this.network = network;
         this.cgroupParent = new CriCgroupParent(criClient, settings.cgroup());
         this.request = new CriSandboxConfigFactory(settings);
+    }
+
+    CgroupDriver cgroupDriver() {
+        return cgroupParent.driver(handlers.toEngineName(null));
     }
 
     List<Sandbox> list() {
@@ -176,9 +182,11 @@ final class CriSandboxClient {
 
     private String start(SandboxSpec spec, @Nullable UserNamespace users) {
         var handler = handlers.toEngineName(spec.runtimeHandler());
+        var parent =
+                Objects.requireNonNullElseGet(spec.cgroupParent(), () -> cgroupParent.of(handler));
         var requested =
                 RunPodSandboxRequest.newBuilder()
-                        .setConfig(request.config(spec, users, cgroupParent.of(handler)))
+                        .setConfig(request.config(spec, users, parent))
                         .setRuntimeHandler(handler)
                         .build();
         try {

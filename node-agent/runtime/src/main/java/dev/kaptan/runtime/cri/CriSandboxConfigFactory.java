@@ -46,8 +46,7 @@ final class CriSandboxConfigFactory {
      *
      * @param users its user namespace; null for the host's
      */
-    PodSandboxConfig config(
-            SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
+    PodSandboxConfig config(SandboxSpec spec, @Nullable UserNamespace users, String cgroupParent) {
         var config =
                 PodSandboxConfig.newBuilder()
                         .setMetadata(
@@ -59,16 +58,15 @@ final class CriSandboxConfigFactory {
                         .setHostname(Objects.requireNonNullElse(spec.hostname(), ""))
                         .setLogDirectory(logs.directory(spec.pod()).toString())
                         .putAllLabels(RuntimeLabels.of(node, spec))
-                        .setLinux(linux(spec, users, defaultCgroupParent));
+                        .setLinux(linux(spec, users, cgroupParent));
         spec.hostPorts().forEach(port -> config.addPortMappings(mapping(port)));
         return withConfigAnnotation(config.build());
     }
 
     private LinuxPodSandboxConfig linux(
-            SandboxSpec spec, @Nullable UserNamespace users, String defaultCgroupParent) {
+            SandboxSpec spec, @Nullable UserNamespace users, String cgroupParent) {
         return LinuxPodSandboxConfig.newBuilder()
-                .setCgroupParent(
-                        Objects.requireNonNullElse(spec.cgroupParent(), defaultCgroupParent))
+                .setCgroupParent(cgroupParent)
                 .putAllSysctls(spec.sysctls())
                 .setSecurityContext(
                         LinuxSandboxSecurityContext.newBuilder()

@@ -89,12 +89,14 @@ final class DockerContainerClient {
         RecursiveReadOnlyCheck.check(
                 spec, labels, () -> DockerRuntimeHandlers.of(DockerRuntimeHandlers.info(engine)));
         return DockerExceptionTranslator.translated(
-                Kind.CREATE, () -> send(sandboxId, labels, spec));
+                Kind.CREATE, () -> send(sandboxId, sandbox, spec));
     }
 
-    private String send(String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
+    private String send(String sandboxId, InspectContainerResponse sandbox, ContainerSpec spec) {
         var command = engine.commands().createContainerCmd("");
-        configurer.fill(command, sandboxId, sandbox, spec);
+        configurer.fill(
+                command, sandboxId, new RuntimeLabels(sandbox.getConfig().getLabels()), spec);
+        command.getHostConfig().withCgroupParent(sandbox.getHostConfig().getCgroupParent());
         try {
             return command.exec().getId();
         } catch (NotFoundException e) {

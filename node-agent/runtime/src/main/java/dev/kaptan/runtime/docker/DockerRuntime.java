@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.docker;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -112,6 +113,11 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public RuntimeInfo info() {
         return infoReader.read();
+    }
+
+    @Override
+    public CgroupDriver cgroupDriver() {
+        return infoReader.cgroupDriver();
     }
 
     @Override

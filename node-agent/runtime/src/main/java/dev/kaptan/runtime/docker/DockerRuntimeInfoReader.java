@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Version;
 
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
@@ -11,6 +12,8 @@ import dev.kaptan.runtime.adapter.GoArchitectures;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +49,25 @@ final class DockerRuntimeInfoReader {
                 Objects.requireNonNullElse(info.getMemTotal(), 1L),
                 features(info),
                 DockerRuntimeHandlers.of(response));
+    }
+
+    CgroupDriver cgroupDriver() {
+        return cgroupDriver(DockerRuntimeHandlers.info(engine));
+    }
+
+    /** The cgroups of a rootless engine are below its user's, where root must not manage them. */
+    static CgroupDriver cgroupDriver(JsonNode info) {
+        var directory = info.path("DockerRootDir").asText();
+        if (directory.isEmpty()
+                || !Files.isDirectory(Path.of(directory))
+                || info.path("SecurityOptions").toString().contains("name=rootless")) {
+            return CgroupDriver.UNKNOWN;
+        }
+        return switch (info.path("CgroupDriver").asText()) {
+            case "cgroupfs" -> CgroupDriver.CGROUPFS;
+            case "systemd" -> CgroupDriver.SYSTEMD;
+            default -> CgroupDriver.UNKNOWN;
+        };
     }
 
     private Set<RuntimeFeature> features(Info info) {

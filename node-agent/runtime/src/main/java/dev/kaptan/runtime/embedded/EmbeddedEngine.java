@@ -1,5 +1,4 @@
 package dev.kaptan.runtime.embedded;
-import dev.kaptan.runtime.host.PrivateDirectories;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -10,6 +9,8 @@ import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
 import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.host.HostNetworks;
+import dev.kaptan.runtime.host.PrivateDirectories;
+import dev.kaptan.runtime.kernel.OomScores;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -107,6 +108,11 @@ public final class EmbeddedEngine {
         }
     }
 
+    /** Returns the name of the top-level cgroup that {@link #remove} removes. */
+    public static String cgroup(Path directory) {
+        return new EngineDirectoryLayout(directory).cgroup();
+    }
+
     /**
      * Returns the CRI settings with which a node uses the engine.
      *
@@ -135,7 +141,7 @@ public final class EmbeddedEngine {
     public void start(Consumer<String> progress) throws InterruptedException {
         try (var lock = DirectoryLock.acquire(files.directory())) {
             PrivateDirectories.restrict(files.directory());
-var engineBinaries = new EngineInstaller(settings, progress).programs();
+            var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
             removeUnusedLegacyState();
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
@@ -160,6 +166,7 @@ var engineBinaries = new EngineInstaller(settings, progress).programs();
                 writePrivately(files.config(), config);
                 process.start(engineBinaries, System.getenv());
             }
+            process.find().ifPresent(containerd -> OomScores.protect(containerd.pid()));
             new BuiltInImageImporter(files).load();
         } catch (IOException e) {
             throw EngineSetupErrors.of(e, settings.directory());

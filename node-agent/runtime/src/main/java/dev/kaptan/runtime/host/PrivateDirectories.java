@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Closes directories to the other users of the host. What containers mount must be open to any
- * user ID, so it needs such a parent.
+ * Closes directories to the other users of the host. What containers mount must be open to any user
+ * ID, so it needs such a parent.
  */
 public final class PrivateDirectories {
     private static final Set<PosixFilePermission> OWNER_ONLY =

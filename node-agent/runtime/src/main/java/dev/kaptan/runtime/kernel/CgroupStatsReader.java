@@ -5,6 +5,7 @@ import static dev.kaptan.runtime.kernel.ProcessCgroup.value;
 
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
+import dev.kaptan.runtime.ExtendedContainerStats.InterfaceStats;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Reads container statistics from cgroup v1 and v2 files (see the kernel's {@code
@@ -63,22 +65,68 @@ public final class CgroupStatsReader {
             if (group == null) {
                 return null;
             }
-            var memory = group.directory("memory");
-            var stat = Files.readString(memory.resolve("memory.stat"));
-            boolean unified = group.isUnified();
-            var swap = unified ? ProcessCgroup.text(memory.resolve("memory.swap.current")) : "";
-            return new ExtendedContainerStats(
-                    value(stat, unified ? "file" : "total_cache"),
-                    unified
-                            ? Long.parseLong(swap.isEmpty() ? "0" : swap.strip())
-                            : ProcessCgroup.valueOrZero(stat, "total_swap"),
-                    CpuThrottlingReader.throttling(group),
-                    disks.of(group),
-                    NetworkStatsReader.of(Files.readString(proc.resolve(pid + "/net/dev"))),
-                    new CgroupCountersReader(group).read());
+            return details(
+                    group, NetworkStatsReader.of(Files.readString(proc.resolve(pid + "/net/dev"))));
         } catch (IOException e) {
             return null; // the process has exited, or these are not the host's files
         }
+    }
+
+    /**
+     * Returns the usage of a cgroup and its descendants, or null if its files are not visible.
+     *
+     * @param path its path as in {@code /proc/PID/cgroup}
+     */
+    public @Nullable ContainerUsage usage(String path, Instant at) {
+        try {
+            var group = ProcessCgroup.at(root, path);
+            return group.isUnified() ? version2(group, at) : version1(group, at);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Like {@link #usage(String, Instant)}, for the extended statistics without interfaces. */
+    public @Nullable ExtendedContainerStats details(String path) {
+        try {
+            return details(ProcessCgroup.at(root, path), List.of());
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Like {@link #usage(String, Instant)}, for the bytes that are not reclaimable page cache. */
+    public @Nullable Long unreclaimableMemory(String path) {
+        try {
+            var group = ProcessCgroup.at(root, path);
+            var memory = group.directory("memory");
+            var stat = Files.readString(memory.resolve("memory.stat"));
+            var prefix = group.isUnified() ? "" : "total_";
+            return number(
+                            memory.resolve(
+                                    group.isUnified() ? "memory.current" : "memory.usage_in_bytes"))
+                    - value(stat, prefix + "active_file")
+                    - value(stat, prefix + "inactive_file");
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private ExtendedContainerStats details(ProcessCgroup group, List<InterfaceStats> interfaces)
+            throws IOException {
+        var memory = group.directory("memory");
+        var stat = Files.readString(memory.resolve("memory.stat"));
+        boolean unified = group.isUnified();
+        var swap = unified ? ProcessCgroup.text(memory.resolve("memory.swap.current")) : "";
+        return new ExtendedContainerStats(
+                value(stat, unified ? "file" : "total_cache"),
+                unified
+                        ? Long.parseLong(swap.isEmpty() ? "0" : swap.strip())
+                        : ProcessCgroup.valueOrZero(stat, "total_swap"),
+                CpuThrottlingReader.throttling(group),
+                disks.of(group),
+                interfaces,
+                new CgroupCountersReader(group).read());
     }
 
     private @Nullable ProcessCgroup group(long pid, String containerId) throws IOException {

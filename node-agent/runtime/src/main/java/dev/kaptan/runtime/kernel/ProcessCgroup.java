@@ -17,6 +17,12 @@ import java.util.List;
  */
 record ProcessCgroup(Path root, String memberships) {
 
+    /** Returns the cgroup that has the same path in every hierarchy. */
+    static ProcessCgroup at(Path root, String path) {
+        return new ProcessCgroup(
+                root, "1:blkio,cpu,cpuacct,memory,pids:%s\n0::%s".formatted(path, path));
+    }
+
     boolean isUnified() {
         return path("") != null && Files.exists(root.resolve("cgroup.controllers"));
     }

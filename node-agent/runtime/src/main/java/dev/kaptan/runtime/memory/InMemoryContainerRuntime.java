@@ -2,6 +2,7 @@ package dev.kaptan.runtime.memory;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.CgroupCounters;
+import dev.kaptan.runtime.CgroupDriver;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerResources;
 import dev.kaptan.runtime.ContainerRuntime;
@@ -143,6 +144,11 @@ public final class InMemoryContainerRuntime implements ContainerRuntime {
                 memoryBytes,
                 EnumSet.complementOf(EnumSet.of(RuntimeFeature.CDI)),
                 List.of(new RuntimeHandler("", true, false)));
+    }
+
+    @Override
+    public CgroupDriver cgroupDriver() {
+        return CgroupDriver.SIMULATED;
     }
 
     @Override

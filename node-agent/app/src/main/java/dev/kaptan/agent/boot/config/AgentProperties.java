@@ -6,6 +6,7 @@ import dev.kaptan.runtime.LogRotation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +54,9 @@ import java.util.Map;
  *     host lacks
  * @param imageSource Docker endpoint whose images are copied into the embedded engine when a Pod
  *     needs them; requires {@code engineDir}
+ * @param reservedMemory memory that the Pods of a host leave to Kaptan, the engine and the system,
+ *     such as {@code 2GB}; defaults to 1 GiB, or a quarter of the host's memory if that is less
+ * @param podPidsLimit maximum number of processes and threads in a Pod; 0 for no limit
  */
 @ConfigurationProperties("kaptan.agent")
 public record AgentProperties(
@@ -81,7 +85,9 @@ public record AgentProperties(
         @DefaultValue("true") boolean seccompDefault,
         @Nullable Path pullRecordsDir,
         @Nullable Path toolsDir,
-        @Nullable String imageSource) {
+        @Nullable String imageSource,
+        @Nullable DataSize reservedMemory,
+        @DefaultValue("4096") long podPidsLimit) {
 
     private static final String UNIX = "unix://";
 
@@ -120,6 +126,11 @@ public record AgentProperties(
                 "engine-dir",
                 imageSource == null || engineDir != null,
                 "the engine that gets the images of image-source");
+        require(
+                "reserved-memory",
+                reservedMemory == null || !reservedMemory.isNegative(),
+                "a size, such as 2GB");
+        require("pod-pids-limit", podPidsLimit >= 0, "a positive number, or 0 for no limit");
         require("max-pods", maxPods > 0, "a positive number");
         require("nodes-on-engine", nodesOnEngine > 0, "a positive number");
         require(

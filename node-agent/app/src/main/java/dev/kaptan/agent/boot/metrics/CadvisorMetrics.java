@@ -2,6 +2,7 @@ package dev.kaptan.agent.boot.metrics;
 
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.node.HostUsage;
+import dev.kaptan.agent.stats.PodUsage;
 import dev.kaptan.runtime.CgroupCounters;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
@@ -17,6 +18,7 @@ import dev.kaptan.runtime.builtin.BuiltInImage;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +52,20 @@ public final class CadvisorMetrics {
     /** The usage of a file system. */
     public record DiskSample(String device, long usedBytes, long capacityBytes) {}
 
+    /**
+     * The usage of a container's cgroup or a Pod's.
+     *
+     * @param container null for a Pod
+     */
+    private record CgroupSample(
+            PodIdentity pod,
+            @Nullable Container container,
+            ContainerUsage usage,
+            @Nullable ExtendedContainerStats details) {}
+
     private final PrometheusTextWriter text = new PrometheusTextWriter();
-    private final List<ContainerSample> containers;
+    private final List<CgroupSample> cgroups = new ArrayList<>();
+    private final Map<PodIdentity, PodUsage> pods;
     private final NodeSample node;
     private final Map<Sandbox, ContainerSample> networks = new LinkedHashMap<>();
 
@@ -59,15 +73,29 @@ public final class CadvisorMetrics {
      * @param sandboxes the Pod sandboxes by Pod UID
      */
     public CadvisorMetrics(
-            List<ContainerSample> containers, Map<String, Sandbox> sandboxes, NodeSample node) {
+            List<ContainerSample> containers,
+            Map<PodIdentity, PodUsage> pods,
+            Map<String, Sandbox> sandboxes,
+            NodeSample node) {
         this.node = node;
-        this.containers = containers;
+        this.pods = pods;
         for (var each : containers) {
+            cgroups.add(
+                    new CgroupSample(
+                            each.container().pod(),
+                            each.container(),
+                            each.usage(),
+                            each.details()));
             var sandbox = sandboxes.get(each.container().pod().uid());
             if (sandbox != null && sandbox.ip() != null && each.details() != null) {
                 networks.putIfAbsent(sandbox, each);
             }
         }
+        pods.forEach((pod, whole) -> {
+            if (whole.cgroup() != null) {
+                cgroups.add(new CgroupSample(pod, null, whole.usage(), whole.details()));
+            }
+        });
     }
 
     public String text() {
@@ -118,7 +146,7 @@ public final class CadvisorMetrics {
         cgroup("container_spec_cpu_shares", all -> all.cpu().shares());
         cgroup("container_spec_cpu_period", all -> all.cpu().periodMicros());
         text.header("container_spec_cpu_quota", "gauge");
-        for (var each : containers) {
+        for (var each : cgroups) {
             long quota = each.details() == null ? 0 : each.details().counters().cpu().quotaMicros();
             if (quota > 0) {
                 sample("container_spec_cpu_quota", each, "", quota);
@@ -129,8 +157,9 @@ public final class CadvisorMetrics {
     private void times() {
         usage("container_last_seen", use -> use.at().getEpochSecond());
         text.header("container_start_time_seconds", "gauge");
-        for (var each : containers) {
-            if (each.container().state() instanceof ContainerState.Running(var startedAt)) {
+        for (var each : cgroups) {
+            if (each.container() != null
+                    && each.container().state() instanceof ContainerState.Running(var startedAt)) {
                 sample("container_start_time_seconds", each, "", startedAt.getEpochSecond());
             }
         }
@@ -154,7 +183,7 @@ public final class CadvisorMetrics {
     private void cgroup(String name, ToDoubleFunction<CgroupCounters> amount) {
         text.header(
                 name, name.endsWith("_total") || name.endsWith("_failcnt") ? "counter" : "gauge");
-        for (var each : containers) {
+        for (var each : cgroups) {
             if (each.details() != null) {
                 sample(name, each, "", amount.applyAsDouble(each.details().counters()));
             }
@@ -168,17 +197,17 @@ public final class CadvisorMetrics {
 
     private void counter(String name, ToDoubleFunction<ContainerUsage> amount) {
         text.header(name, "counter");
-        containers.forEach(each -> sample(name, each, "", amount.applyAsDouble(each.usage())));
+        cgroups.forEach(each -> sample(name, each, "", amount.applyAsDouble(each.usage())));
     }
 
     private void usage(String name, ToLongFunction<ContainerUsage> amount) {
         text.header(name, "gauge");
-        containers.forEach(each -> sample(name, each, "", amount.applyAsLong(each.usage())));
+        cgroups.forEach(each -> sample(name, each, "", amount.applyAsLong(each.usage())));
     }
 
     private void details(String name, ToLongFunction<ExtendedContainerStats> amount) {
         text.header(name, "gauge");
-        for (var each : containers) {
+        for (var each : cgroups) {
             if (each.details() != null) {
                 sample(name, each, "", amount.applyAsLong(each.details()));
             }
@@ -187,7 +216,7 @@ public final class CadvisorMetrics {
 
     private void limit(String name, ToDoubleFunction<CpuThrottling> amount) {
         text.header(name, "counter");
-        for (var each : containers) {
+        for (var each : cgroups) {
             var throttling = each.details() == null ? null : each.details().throttling();
             if (throttling != null) {
                 sample(name, each, "", amount.applyAsDouble(throttling));
@@ -197,7 +226,7 @@ public final class CadvisorMetrics {
 
     private void disks(String name, ToLongFunction<DiskIoStats> amount) {
         text.header(name, "counter");
-        for (var each : containers) {
+        for (var each : cgroups) {
             if (each.details() != null) {
                 for (var disk : each.details().disks()) {
                     sample(name, each, disk.device(), amount.applyAsLong(disk));
@@ -222,30 +251,30 @@ public final class CadvisorMetrics {
         });
     }
 
-    private void sample(String name, ContainerSample containerSample, String device, double value) {
-        Instant at = containerSample.usage().at();
-        text.sample(name, labels(containerSample.container(), device), value, at);
+    private void sample(String name, CgroupSample cgroup, String device, double value) {
+        text.sample(
+                name, labels(cgroup.pod(), cgroup.container(), device), value, cgroup.usage().at());
     }
 
-    private static String labels(Container container, String device) {
-        var pod = container.pod();
+    /** As in cAdvisor, the series of a Pod have an empty container, image and name. */
+    private String labels(PodIdentity pod, @Nullable Container container, String device) {
         return PrometheusTextWriter.labels(
-                "container", container.name(),
+                "container", container == null ? "" : container.name(),
                 "device", device,
-                "id", cgroupPath(pod, container.id()),
-                "image", container.imageReference(),
-                "name", container.id(),
+                "id", container == null ? cgroupPath(pod) : cgroupPath(pod) + "/" + container.id(),
+                "image", container == null ? "" : container.imageReference(),
+                "name", container == null ? "" : container.id(),
                 "namespace", pod.namespace(),
                 "pod", pod.name());
     }
 
-    private static String labels(Sandbox sandbox, String device) {
+    private String labels(Sandbox sandbox, String device) {
         var pod = sandbox.pod();
         return PrometheusTextWriter.labels(
                 "container",
                 "",
                 "id",
-                cgroupPath(pod, sandbox.id()),
+                cgroupPath(pod) + "/" + sandbox.id(),
                 "image",
                 BuiltInImage.PAUSE.reference(),
                 "interface",
@@ -258,7 +287,10 @@ public final class CadvisorMetrics {
                 pod.name());
     }
 
-    private static String cgroupPath(PodIdentity pod, String id) {
-        return "/kubepods/pod%s/%s".formatted(pod.uid(), id);
+    private String cgroupPath(PodIdentity pod) {
+        var whole = pods.get(pod);
+        return whole == null || whole.cgroup() == null
+                ? "/kubepods/pod" + pod.uid()
+                : whole.cgroup();
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.agent.boot.metrics;
 
 import dev.kaptan.agent.node.HostUsage;
+import dev.kaptan.agent.stats.PodUsage;
 import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerUsage;
@@ -22,13 +23,20 @@ public final class ResourceMetrics {
 
     private final PrometheusTextWriter text = new PrometheusTextWriter();
     private final Map<Container, ContainerUsage> usages;
+    private final Map<PodIdentity, PodUsage> pods;
 
-    private ResourceMetrics(Map<Container, ContainerUsage> usages) {
+    private ResourceMetrics(
+            Map<Container, ContainerUsage> usages, Map<PodIdentity, PodUsage> pods) {
+        this.pods = pods;
         this.usages = usages;
     }
 
-    public static String text(HostUsage host, Instant now, Map<Container, ContainerUsage> usages) {
-        return new ResourceMetrics(usages).of(host, now);
+    public static String text(
+            HostUsage host,
+            Instant now,
+            Map<Container, ContainerUsage> usages,
+            Map<PodIdentity, PodUsage> pods) {
+        return new ResourceMetrics(usages, pods).of(host, now);
     }
 
     private String of(HostUsage host, Instant now) {
@@ -71,10 +79,9 @@ public final class ResourceMetrics {
     }
 
     private Map<PodIdentity, Long> byPod(ToLongFunction<ContainerUsage> amount) {
-        var sums = new LinkedHashMap<PodIdentity, Long>();
-        usages.forEach((container, usage) ->
-                sums.merge(container.pod(), amount.applyAsLong(usage), Long::sum));
-        return sums;
+        var amounts = new LinkedHashMap<PodIdentity, Long>();
+        pods.forEach((pod, whole) -> amounts.put(pod, amount.applyAsLong(whole.usage())));
+        return amounts;
     }
 
     private static String labels(Container container) {

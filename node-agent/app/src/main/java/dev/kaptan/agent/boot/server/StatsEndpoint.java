@@ -8,6 +8,7 @@ import dev.kaptan.agent.boot.metrics.ResourceMetrics;
 import dev.kaptan.agent.boot.metrics.VolumeStatsCollector;
 import dev.kaptan.agent.node.HostUsage;
 import dev.kaptan.agent.stats.ContainerUsageCollector;
+import dev.kaptan.agent.stats.PodUsage;
 import dev.kaptan.agent.stats.VolumeStatsCache;
 import dev.kaptan.agent.stats.VolumeStatsCache.PvcStats;
 import dev.kaptan.agent.worker.RuntimePodCache;
@@ -15,8 +16,10 @@ import dev.kaptan.runtime.Container;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerState;
 import dev.kaptan.runtime.ContainerUsage;
+import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.PodIdentity;
 import dev.kaptan.runtime.Sandbox;
+import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -50,7 +53,10 @@ final class StatsEndpoint {
     private final VolumeStatsCache claims;
     private final InstantSource clock;
 
-    /** The samples of the last summary by container ID, from which CPU rates are computed. */
+    /**
+     * The samples of the last summary by container ID or Pod UID, from which CPU rates are
+     * computed.
+     */
     private volatile Map<String, ContainerUsage> previous = Map.of();
 
     StatsEndpoint(
@@ -74,10 +80,28 @@ final class StatsEndpoint {
         return ContainerUsageCollector.of(containers, runtime::usage);
     }
 
+    private Map<PodIdentity, PodUsage> pods(Map<Container, ContainerUsage> usages) {
+        return PodUsage.of(
+                sandboxes().values(), usages, CgroupStatsReader.ofHost(), clock.instant());
+    }
+
+    /** Returns the latest sandbox of each Pod, by UID. */
+    private Map<String, Sandbox> sandboxes() {
+        var sandboxes = new HashMap<String, Sandbox>();
+        view.all()
+                .forEach((uid, pod) -> {
+                    var latest = pod.latestSandbox();
+                    if (latest != null) {
+                        sandboxes.put(uid, latest);
+                    }
+                });
+        return sandboxes;
+    }
+
     @GetMapping(value = "/metrics/resource", produces = MediaType.TEXT_PLAIN_VALUE)
     String resource() {
         var usages = usages();
-        return ResourceMetrics.text(host(usages), clock.instant(), usages);
+        return ResourceMetrics.text(host(usages), clock.instant(), usages, pods(usages));
     }
 
     @GetMapping(value = "/metrics/cadvisor", produces = MediaType.TEXT_PLAIN_VALUE)
@@ -87,17 +111,10 @@ final class StatsEndpoint {
         usages.forEach((container, usage) ->
                 containerSample.add(
                         new ContainerSample(container, usage, runtime.details(container.id()))));
-        var sandboxes = new HashMap<String, Sandbox>();
-        view.all()
-                .forEach((uid, pod) -> {
-                    var latest = pod.latestSandbox();
-                    if (latest != null) {
-                        sandboxes.put(uid, latest);
-                    }
-                });
         return new CadvisorMetrics(
                         containerSample,
-                        sandboxes,
+                        pods(usages),
+                        sandboxes(),
                         new NodeSample(host(usages), disk(), clock.instant()))
                 .text();
     }
@@ -140,64 +157,88 @@ final class StatsEndpoint {
         var usages = usages();
         var host = host(usages);
         var time = clock.instant().toString();
-        var pods = new LinkedHashMap<PodIdentity, List<Map<String, Object>>>();
-        usages.forEach((container, usage) ->
-                pods.computeIfAbsent(container.pod(), pod -> new ArrayList<>())
-                        .add(stats(container, usage)));
-        previous =
-                usages.entrySet().stream()
-                        .collect(Collectors.toMap(each -> each.getKey().id(), Map.Entry::getValue));
+        var containers = new HashMap<PodIdentity, List<Map<String, Object>>>();
+        var samples = new HashMap<String, ContainerUsage>();
+        usages.forEach((container, usage) -> {
+            containers
+                    .computeIfAbsent(container.pod(), pod -> new ArrayList<>())
+                    .add(stats(container, usage));
+            samples.put(container.id(), usage);
+        });
         var volumes = claims.snapshot().stream().collect(Collectors.groupingBy(PvcStats::podUid));
+        var pods = new ArrayList<Map<String, Object>>();
+        pods(usages)
+                .forEach((pod, whole) -> {
+                    if (containers.containsKey(pod)) {
+                        pods.add(
+                                stats(
+                                        pod,
+                                        whole,
+                                        containers.get(pod),
+                                        volumes.getOrDefault(pod.uid(), List.of())));
+                        samples.put(pod.uid(), whole.usage());
+                    }
+                });
+        previous = samples;
         return Map.of(
                 "node",
-                        Map.of(
-                                "nodeName",
-                                node,
-                                "cpu",
-                                Map.of("time", time, "usageCoreNanoSeconds", host.cpuNanos()),
-                                "memory",
-                                nodeMemory(time, host, usages.values())),
+                Map.of(
+                        "nodeName",
+                        node,
+                        "cpu",
+                        Map.of("time", time, "usageCoreNanoSeconds", host.cpuNanos()),
+                        "memory",
+                        nodeMemory(time, host, usages.values())),
                 "pods",
-                        pods.entrySet().stream()
-                                .map(pod ->
-                                        stats(
-                                                pod.getKey(),
-                                                pod.getValue(),
-                                                volumes.getOrDefault(
-                                                        pod.getKey().uid(), List.of())))
-                                .toList());
+                pods);
     }
 
     private Map<String, Object> stats(Container container, ContainerUsage usage) {
-        var time = usage.at().toString();
         var start =
                 container.state() instanceof ContainerState.Running(Instant startedAt)
                         ? startedAt
                         : container.createdAt();
-        var before = previous.getOrDefault(container.id(), new ContainerUsage(start, 0, 0, 0));
-        var details = runtime.details(container.id());
+        var shown = stats(container.id(), start, usage, runtime.details(container.id()));
+        shown.put("name", container.name());
+        return shown;
+    }
+
+    /**
+     * Returns the fields that containers and Pods have in common.
+     *
+     * @param id the key of the previous sample
+     */
+    private Map<String, Object> stats(
+            String id,
+            Instant start,
+            ContainerUsage usage,
+            @Nullable ExtendedContainerStats details) {
+        var time = usage.at().toString();
+        var before = previous.getOrDefault(id, new ContainerUsage(start, 0, 0, 0));
         long withCache = details == null ? 0 : details.counters().memory().usageBytes();
-        return Map.of(
-                "name", container.name(),
-                "startTime", start.toString(),
+        var shown = new LinkedHashMap<String, Object>();
+        shown.put("startTime", start.toString());
+        shown.put(
                 "cpu",
-                        Map.of(
-                                "time",
-                                time,
-                                "usageNanoCores",
-                                nanoCores(before, usage),
-                                "usageCoreNanoSeconds",
-                                usage.cpuNanos()),
+                Map.of(
+                        "time",
+                        time,
+                        "usageNanoCores",
+                        nanoCores(before, usage),
+                        "usageCoreNanoSeconds",
+                        usage.cpuNanos()));
+        shown.put(
                 "memory",
-                        Map.of(
-                                "time",
-                                time,
-                                "usageBytes",
-                                Math.max(withCache, usage.memoryWorkingSetBytes()),
-                                "workingSetBytes",
-                                usage.memoryWorkingSetBytes(),
-                                "rssBytes",
-                                usage.memoryRssBytes()));
+                Map.of(
+                        "time",
+                        time,
+                        "usageBytes",
+                        Math.max(withCache, usage.memoryWorkingSetBytes()),
+                        "workingSetBytes",
+                        usage.memoryWorkingSetBytes(),
+                        "rssBytes",
+                        usage.memoryRssBytes()));
+        return shown;
     }
 
     private Map<String, Object> nodeMemory(
@@ -229,13 +270,22 @@ final class StatsEndpoint {
                 : Math.max(0, Math.round(1e9 * (now.cpuNanos() - before.cpuNanos()) / elapsed));
     }
 
-    private static Map<String, Object> stats(
-            PodIdentity pod, List<Map<String, Object>> containers, List<PvcStats> volumes) {
-        var shown = new LinkedHashMap<String, Object>();
+    private Map<String, Object> stats(
+            PodIdentity pod,
+            PodUsage whole,
+            List<Map<String, Object>> containers,
+            List<PvcStats> volumes) {
+        var sandbox = view.of(pod.uid()).latestSandbox();
+        var start = sandbox == null ? whole.usage().at() : sandbox.createdAt();
+        var shown = stats(pod.uid(), start, whole.usage(), whole.details());
         shown.put(
                 "podRef",
                 Map.of("name", pod.name(), "namespace", pod.namespace(), "uid", pod.uid()));
         shown.put("containers", containers);
+        if (whole.details() != null) {
+            shown.put(
+                    "process_stats", Map.of("process_count", whole.details().counters().threads()));
+        }
         if (!volumes.isEmpty()) {
             shown.put("volume", volumes.stream().map(VolumeStatsCollector::summary).toList());
         }

@@ -38,6 +38,8 @@ class AgentPropertiesTest {
         assertThat(properties.clusterCidr()).isEqualTo("10.244.0.0/16");
         assertThat(properties.nodeLabels()).isEmpty();
         assertThat(properties.maxPods()).isEqualTo(110);
+        assertThat(properties.reservedMemory()).isNull();
+        assertThat(properties.podPidsLimit()).isEqualTo(4096);
         assertThat(properties.nodesOnEngine()).isEqualTo(1);
         assertThat(properties.containerLogMaxSize()).isEqualTo("10m");
         assertThat(properties.containerLogMaxFiles()).isEqualTo(5);

@@ -75,6 +75,7 @@ class CadvisorMetricsTest {
         var sandbox = new Sandbox("s1", POD, 0, true, ip, Map.of(), NOW);
         return new CadvisorMetrics(
                         List.of(containers),
+                        Map.of(),
                         Map.of("u1", sandbox),
                         new NodeSample(
                                 new HostUsage(5_000_000_000L, 6),

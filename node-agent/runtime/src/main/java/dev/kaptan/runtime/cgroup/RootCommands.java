@@ -1,0 +1,32 @@
+package dev.kaptan.runtime.cgroup;
+
+import dev.kaptan.runtime.adapter.ProcessResult;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the host's programs as root. */
+public interface RootCommands {
+
+    /** For a process that is root itself. */
+    RootCommands DIRECT =
+            command -> {
+                var result = ProcessResult.of(command.toArray(String[]::new));
+                if (!result.succeeded()) {
+                    throw new IOException(result.reason());
+                }
+            };
+
+    /**
+     * Runs a command to completion.
+     *
+     * @throws IOException with the command's message if it fails
+     */
+    void runAsRoot(List<String> command) throws IOException;
+
+    /** Returns the path at which commands see a file of the host's {@code /sys}. */
+    default Path visiblePath(Path file) {
+        return file;
+    }
+}
