@@ -13,8 +13,6 @@ import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.tar.TarReader;
 import dev.kaptan.testing.Polling;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,16 +25,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** Tests the limits, permissions and mounts of containers on every engine. */
-public abstract class IsolationContract {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
-    private NodeUnderTest node;
-    private ContainerRuntime runtime;
-    private Image image;
-    private final PodIdentity pod = TestSpecs.pod("limits");
-
-    protected abstract NodeUnderTest node();
+public abstract class IsolationContract extends EnvironmentContract {
 
     /** Returns the ID of a process in the namespaces that the engine regards as the host's. */
     protected long hostProcess() {
@@ -46,22 +35,6 @@ public abstract class IsolationContract {
     /** Returns whether an OOM kill ends all processes of a container, and not only the largest. */
     protected boolean killsWholeContainers() {
         return false;
-    }
-
-    @BeforeEach
-    final void open() {
-        node = node();
-        runtime = node.open();
-        runtime.updatePodCidr(node.podCidr());
-        image = runtime.image(TestSpecs.BUSYBOX);
-    }
-
-    @AfterEach
-    final void close() {
-        if (node != null) {
-            runtime.close();
-            node.close();
-        }
     }
 
     @Test
@@ -463,38 +436,5 @@ public abstract class IsolationContract {
         assertThatThrownBy(() -> runtime.createContainer(sandbox, forever()))
                 .isInstanceOf(ContainerRuntimeException.class)
                 .hasMessageContaining("already in use");
-    }
-
-    private ContainerSpec forever() {
-        return named("main");
-    }
-
-    private ContainerSpec named(String name) {
-        return TestSpecs.container(pod, name, 0, image, TestCommands.FOREVER);
-    }
-
-    private String sandbox() {
-        return runtime.sandboxes().isEmpty()
-                ? runtime.runSandbox(SandboxSpec.plain(pod, 0))
-                : runtime.sandboxes().getFirst().id();
-    }
-
-    private String running(ContainerSpec spec) {
-        return start(sandbox(), spec);
-    }
-
-    private String start(String sandbox, ContainerSpec spec) {
-        String id = runtime.createContainer(sandbox, spec);
-        runtime.startContainer(id);
-        return id;
-    }
-
-    private String sh(String id, String script) {
-        return runtime.exec(id, List.of("sh", "-c", script), TIMEOUT).text();
-    }
-
-    private Exited awaitExit(String id) throws InterruptedException {
-        Polling.await("end", TIMEOUT).until(() -> runtime.container(id).state() instanceof Exited);
-        return (Exited) runtime.container(id).state();
     }
 }

@@ -45,15 +45,21 @@ public final class KubeletManagedFileWriter {
         var uid = PodAccessors.uid(pod);
         try {
             Files.createDirectories(directories.of(uid));
-            Files.writeString(directories.hosts(uid), hosts(pod, hostname, ip));
+            writeReadable(directories.hosts(uid), hosts(pod, hostname, ip));
             var desired = ResolvConf.of(pod, readHost("resolv.conf"), dns.get());
             var fitting = desired.truncated();
-            Files.writeString(directories.resolvConf(uid), fitting.text());
-            Files.writeString(directories.hostname(uid), hostname + "\n");
+            writeReadable(directories.resolvConf(uid), fitting.text());
+            writeReadable(directories.hostname(uid), hostname + "\n");
             return fitting.truncationWarnings(desired);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Every user of a container reads these files, whatever the agent's umask is. */
+    private static void writeReadable(Path file, String text) throws IOException {
+        Files.writeString(file, text);
+        AtomicWriter.setMode(file, 0644);
     }
 
     private String hosts(Pod pod, String hostname, @Nullable String ip) throws IOException {

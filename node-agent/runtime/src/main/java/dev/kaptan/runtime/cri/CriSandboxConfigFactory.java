@@ -15,6 +15,7 @@ import dev.kaptan.cri.api.Cri.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.PortMapping;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.cri.log.LogFiles;
 
@@ -67,7 +68,7 @@ final class CriSandboxConfigFactory {
             SandboxSpec spec, @Nullable UserNamespace users, String cgroupParent) {
         return LinuxPodSandboxConfig.newBuilder()
                 .setCgroupParent(cgroupParent)
-                .putAllSysctls(spec.sysctls())
+                .putAllSysctls(ContainerDefaults.sysctls(spec))
                 .setSecurityContext(
                         LinuxSandboxSecurityContext.newBuilder()
                                 .setNamespaceOptions(namespaces(spec, users))

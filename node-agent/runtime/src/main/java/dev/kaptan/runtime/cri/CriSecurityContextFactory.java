@@ -7,6 +7,7 @@ import dev.kaptan.cri.api.Cri.NamespaceOption;
 import dev.kaptan.cri.api.Cri.SecurityProfile;
 import dev.kaptan.cri.api.Cri.SecurityProfile.ProfileType;
 import dev.kaptan.runtime.SecurityContext;
+import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.LinuxCapabilities;
 
 import org.jspecify.annotations.Nullable;
@@ -16,25 +17,6 @@ import java.util.List;
 
 /** Translates a security context to the CRI. */
 final class CriSecurityContextFactory {
-
-    /** The paths that the kubelet masks in unprivileged containers (procMount: Default). */
-    private static final List<String> MASKED =
-            List.of(
-                    "/proc/asound",
-                    "/proc/acpi",
-                    "/proc/interrupts",
-                    "/proc/kcore",
-                    "/proc/keys",
-                    "/proc/latency_stats",
-                    "/proc/timer_list",
-                    "/proc/timer_stats",
-                    "/proc/sched_debug",
-                    "/proc/scsi",
-                    "/sys/firmware",
-                    "/sys/devices/virtual/powercap");
-
-    private static final List<String> READ_ONLY =
-            List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private static final String UNCONFINED = "unconfined";
 
@@ -71,7 +53,8 @@ final class CriSecurityContextFactory {
             context.setRunAsGroup(number(security.runAsGroup()));
         }
         if (!security.privileged()) {
-            context.addAllMaskedPaths(MASKED).addAllReadonlyPaths(READ_ONLY);
+            context.addAllMaskedPaths(ContainerDefaults.MASKED_PATHS)
+                    .addAllReadonlyPaths(ContainerDefaults.READ_ONLY_PATHS);
         }
         return context.build();
     }

@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 
@@ -12,6 +13,7 @@ import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.adapter.HostDeviceValidator;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 
+import java.util.List;
 import java.util.Map;
 
 /** Translates a container spec to a Docker create request. */
@@ -41,6 +43,8 @@ final class DockerContainerConfigurer {
                 .withStdinOpen(spec.stdin())
                 .withStdInOnce(spec.stdinOnce())
                 .withTty(spec.tty())
+                // Kubernetes ignores an image's HEALTHCHECK.
+                .withHealthcheck(new HealthCheck().withTest(List.of("NONE")))
                 .withHostConfig(hostConfig(sandboxId, sandbox, spec));
         program(command, spec);
         DockerSecurityOptions.user(spec.security()).ifPresent(command::withUser);
@@ -71,7 +75,10 @@ final class DockerContainerConfigurer {
     private HostConfig hostConfig(String sandboxId, RuntimeLabels sandbox, ContainerSpec spec) {
         String join = "container:" + sandboxId;
         var config =
-                HostConfig.newHostConfig()
+                (spec.security().privileged()
+                                ? HostConfig.newHostConfig()
+                                : new MaskingHostConfig())
+                        .withInit(false)
                         .withNetworkMode(join)
                         .withIpcMode(join)
                         .withMounts(spec.mounts().stream().map(DockerBindMounts::of).toList())

@@ -10,12 +10,14 @@ import com.github.dockerjava.api.model.Ports;
 
 import dev.kaptan.runtime.PortMapping;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.runtime.adapter.ContainerDefaults;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 import dev.kaptan.runtime.docker.network.NetworkAssignment;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -82,7 +84,7 @@ final class DockerSandboxConfigurer {
                         .withCpuShares(2)
                         .withSecurityOpts(List.of("no-new-privileges"))
                         .withReadonlyRootfs(true)
-                        .withSysctls(spec.sysctls())
+                        .withSysctls(sysctls(spec))
                         .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                         .withPortBindings(
                                 spec.hostPorts().stream()
@@ -98,6 +100,16 @@ final class DockerSandboxConfigurer {
             config.withRuntime(spec.runtimeHandler());
         }
         return config;
+    }
+
+    /** Docker allows pings itself, and knows better whether it runs in a user namespace. */
+    private static Map<String, String> sysctls(SandboxSpec spec) {
+        var sysctls = new HashMap<>(ContainerDefaults.sysctls(spec));
+        sysctls.keySet()
+                .removeIf(name ->
+                        name.equals(ContainerDefaults.PING_GROUPS)
+                                && !spec.sysctls().containsKey(name));
+        return sysctls;
     }
 
     private static ExposedPort exposed(PortMapping mapping) {

@@ -102,6 +102,13 @@ class DockerContainerClientIT {
         }
     }
 
+    @Test
+    void disablesTheHealthCheckOfTheImage() {
+        var found = node.engine.commands().inspectContainerCmd(running()).exec();
+
+        assertThat(found.getConfig().getHealthcheck().getTest()).containsExactly("NONE");
+    }
+
     private String running() {
         String sandbox = runtime.runSandbox(SandboxSpec.plain(pod, 0));
         String id =
