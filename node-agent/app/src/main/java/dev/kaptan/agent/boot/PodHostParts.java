@@ -10,7 +10,6 @@ import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.LocalImageSource;
 import dev.kaptan.agent.image.PulledImageTracker;
-import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedPodHost;
@@ -61,7 +60,7 @@ final class PodHostParts {
         var client = context.client();
         var clock = context.clock();
         directories = podDirectories(properties);
-        resources = resourceFields(properties.nodesOnEngine());
+        resources = new ResourceFieldResolver(() -> allocatable(base.node));
 
         pulledImages = new PulledImageTracker(data, properties.engineDir() != null);
         var images =
@@ -162,14 +161,12 @@ final class PodHostParts {
         }
     }
 
-    private static ResourceFieldResolver resourceFields(int sharers) {
-        long millis = Runtime.getRuntime().availableProcessors() * 1000L / sharers;
-        return new ResourceFieldResolver(
-                Map.of(
-                        "cpu",
-                        new Quantity(Long.toString(millis), "m"),
-                        "memory",
-                        new Quantity(Long.toString(HostMemory.bytes() / sharers))));
+    private static Map<String, Quantity> allocatable(InformerNodeSource source) {
+        var node = source.cached();
+        node = node == null ? source.current() : node;
+        return node == null || node.getStatus() == null
+                ? Map.of()
+                : node.getStatus().getAllocatable();
     }
 
     private static LocalImageSource localImages(

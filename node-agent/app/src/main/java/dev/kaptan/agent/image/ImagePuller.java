@@ -5,6 +5,7 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.service.Sha256;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
@@ -12,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Ensures that the image of a container is on the node, and that its Pod may use it. */
 public final class ImagePuller {
@@ -88,6 +92,25 @@ public final class ImagePuller {
                     ? failure
                     : ImagePullException.of(failure.reason(), failure.getMessage() + note);
         }
+    }
+
+    /**
+     * Returns what the result of {@link #ensure} depends on besides the registry: hashes of the
+     * Pod's credentials, and the ID of the image if it is on the node and may be used from there.
+     */
+    public List<String> inputs(Pod pod, String reference, @Nullable String pullPolicy) {
+        var name = new ImageName(reference);
+        var inputs = new ArrayList<String>();
+        for (var each : secrets.credentials(pod, name)) {
+            inputs.add(
+                    Sha256.hex(
+                            each.credentials().username() + "\0" + each.credentials().password()));
+        }
+        if (!policy(pullPolicy, name).equals("Always")) {
+            var unused = localImages.sync(name.text(), () -> {});
+            Stream.ofNullable(runtime.image(name.text())).map(Image::id).forEach(inputs::add);
+        }
+        return inputs;
     }
 
     /** Returns a suffix for the message of a failed pull; empty if there is nothing to add. */

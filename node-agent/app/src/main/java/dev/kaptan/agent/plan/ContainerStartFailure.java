@@ -17,6 +17,10 @@ public record ContainerStartFailure(
 
     public static final String IMAGE_PULL = "ErrImagePull";
 
+    public boolean isPull() {
+        return reason.equals(IMAGE_PULL);
+    }
+
     public Instant retryAt() {
         return backOff.since().plus(backOff.delay());
     }
@@ -26,12 +30,12 @@ public record ContainerStartFailure(
      * ErrImagePull}.
      */
     public boolean showsBackOff(Instant now) {
-        return reason.equals(IMAGE_PULL) && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
+        return isPull() && !now.isBefore(backOff.since().plus(ERROR_DISPLAY_TIME));
     }
 
     /** Returns the time of the next status change: the switch to ImagePullBackOff, or the retry. */
     public Instant nextChange(Instant now) {
-        return reason.equals(IMAGE_PULL) && !showsBackOff(now)
+        return isPull() && !showsBackOff(now)
                 ? backOff.since().plus(ERROR_DISPLAY_TIME)
                 : retryAt();
     }

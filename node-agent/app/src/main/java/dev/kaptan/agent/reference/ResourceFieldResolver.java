@@ -11,16 +11,18 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Resolves a container's requests and limits for the downward API. */
 public final class ResourceFieldResolver {
-    private final Map<String, Quantity> allocatable;
+    private final Supplier<Map<String, Quantity>> allocatable;
 
     /**
-     * @param allocatable the node's allocatable resources, used for containers without a limit
+     * @param allocatable the node's current allocatable resources, used for containers without a
+     *     limit
      */
-    public ResourceFieldResolver(Map<String, Quantity> allocatable) {
-        this.allocatable = Map.copyOf(allocatable);
+    public ResourceFieldResolver(Supplier<Map<String, Quantity>> allocatable) {
+        this.allocatable = allocatable;
     }
 
     /**
@@ -54,9 +56,8 @@ public final class ResourceFieldResolver {
     }
 
     private @Nullable Quantity limit(PodContainer container, String name) {
-        var resources = container.spec().getResources();
-        var limit = resources == null ? null : resources.getLimits().get(name);
-        return limit == null ? allocatable.get(name) : limit;
+        var limit = container.effectiveLimits().get(name);
+        return limit == null ? allocatable.get().get(name) : limit;
     }
 
     private static @Nullable Quantity request(PodContainer container, String name) {

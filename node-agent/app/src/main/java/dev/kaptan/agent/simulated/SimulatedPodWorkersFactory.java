@@ -133,7 +133,7 @@ record SimulatedPodWorkersFactory(
                 host,
                 new EnvironmentResolver(
                         new ApiConfigMapAndSecretSource(context.client()),
-                        new ResourceFieldResolver(capacity),
+                        new ResourceFieldResolver(() -> capacity),
                         host::readEnvFile),
                 pod -> Map.of(),
                 new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),

@@ -1,6 +1,5 @@
 package dev.kaptan.agent.worker;
 
-import dev.kaptan.agent.plan.ContainerStartFailure;
 import dev.kaptan.agent.plan.PodPlan;
 import dev.kaptan.agent.spec.PodAccessors;
 
@@ -21,8 +20,6 @@ final class BackOffEventMessage {
             return "Back-off restarting failed container %s in pod %s"
                     .formatted(held.container(), PodAccessors.format(pod));
         }
-        return failure.reason().equals(ContainerStartFailure.IMAGE_PULL)
-                ? "Back-off pulling image \"%s\"".formatted(failure.image())
-                : "";
+        return failure.isPull() ? "Back-off pulling image \"%s\"".formatted(failure.image()) : "";
     }
 }

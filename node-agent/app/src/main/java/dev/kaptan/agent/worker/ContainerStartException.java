@@ -1,5 +1,9 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.agent.plan.ContainerStartFailure;
+
+import java.util.Set;
+
 /** Thrown when a container cannot be started; the worker records the failure and retries later. */
 final class ContainerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -24,5 +28,14 @@ final class ContainerStartException extends RuntimeException {
 
     String reason() {
         return reason;
+    }
+
+    /**
+     * Returns whether retries get further apart. As upstream, they do not if the cause is outside
+     * the container, such as a missing Secret.
+     */
+    boolean backsOff() {
+        return Set.of(ContainerStartFailure.IMAGE_PULL, "RunContainerError", "PostStartHookError")
+                .contains(reason());
     }
 }

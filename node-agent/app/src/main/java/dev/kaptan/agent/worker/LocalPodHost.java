@@ -83,6 +83,17 @@ public record LocalPodHost(
     }
 
     @Override
+    public List<String> pullInputs(Pod pod, String container, String image) {
+        var spec = PodContainer.named(pod, container);
+        return images.inputs(
+                pod,
+                image,
+                spec != null && spec.image().equals(image)
+                        ? spec.spec().getImagePullPolicy()
+                        : null);
+    }
+
+    @Override
     public void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events) {
         imageVolumes.ensure(pod, volume, events);
     }

@@ -96,6 +96,16 @@ public final class PodActionExecutor {
         }
     }
 
+    /** Ends the backoff of a pull if its image has been loaded or a pull Secret has changed. */
+    void revisitFailedPulls(Pod pod, PodWorkerState workerState) {
+        try {
+            workerState.resetBackoffOfChangedPulls(
+                    (container, image) -> host.pullInputs(pod, container, image));
+        } catch (KubernetesClientException | ContainerRuntimeException away) {
+            // The backoff stays until the next check.
+        }
+    }
+
     /** Applies a shortened grace period while the Pod's containers are being stopped. */
     void shortenGracePeriod(String uid, @Nullable Pod pod) {
         killer.shortenGracePeriod(uid, pod);

@@ -69,6 +69,15 @@ public interface PodHost {
      */
     Image ensureImage(Pod pod, PodContainer container, BiConsumer<String, String> events);
 
+    /**
+     * Returns a value that changes when a failed pull is worth retrying at once.
+     *
+     * @param image that of the named container, or of one of its image volumes
+     */
+    default List<String> pullInputs(Pod pod, String container, String image) {
+        return List.of();
+    }
+
     /** Pulls and unpacks an image volume. Reports and fails like {@link #ensureImage}. */
     void ensureImageVolume(Pod pod, Volume volume, BiConsumer<String, String> events);
 

@@ -44,8 +44,8 @@ final class PodWorker implements Runnable {
     /** How often ServiceAccount token and downward API volumes are refreshed. */
     private static final Duration VOLUME_REFRESH = Duration.ofMinutes(1);
 
-    /** The retry interval for a deferred resize. */
-    private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
+    /** How often to recheck a deferred resize, a failed cgroup update or a failed pull. */
+    private static final Duration RECHECK = Duration.ofSeconds(10);
 
     /** How often to retry admitting a Pod that must wait for other Pods to terminate. */
     private static final Duration ADMISSION_RETRY = Duration.ofSeconds(1);
@@ -208,9 +208,7 @@ final class PodWorker implements Runnable {
                 context.steps().release(pod);
             }
             var nextSync =
-                    earlier(
-                            earlier(plan.nextSync(), refreshVolumes(pod, view)),
-                            deferredResizeRetryTime(view));
+                    earlier(earlier(plan.nextSync(), refreshVolumes(pod, view)), retryTime(view));
             finished = ended && nextSync.equals(Instant.MAX);
             return nextSync;
         }
@@ -249,12 +247,13 @@ final class PodWorker implements Runnable {
     }
 
     /**
-     * Returns when to retry a deferred resize or a cgroup update, or {@code Instant.MAX} if there
-     * is none.
+     * Returns when to recheck what no event reports, or {@code Instant.MAX} if there is nothing.
      */
-    private Instant deferredResizeRetryTime(PodSnapshot view) {
-        return "Deferred".equals(view.resizing().pendingReason()) || workerState.cgroupFailed()
-                ? context.clock().instant().plus(RESIZE_RETRY)
+    private Instant retryTime(PodSnapshot view) {
+        return "Deferred".equals(view.resizing().pendingReason())
+                        || workerState.cgroupFailed()
+                        || workerState.hasFailedPulls()
+                ? context.clock().instant().plus(RECHECK)
                 : Instant.MAX;
     }
 
@@ -311,11 +310,13 @@ final class PodWorker implements Runnable {
         if (configChanged.getAndSet(false)) {
             workerState.forgetConfigErrors();
         }
-        workerState.resetBackoffOfChangedImages(pod);
+
         var observed = context.runtime().of(uid);
         workerState.setMessages(context.messages().of(observed, workerState.messages()));
         probe(pod, observed);
         var sized = context.resizes().allocate(pod, observed, workerState);
+        workerState.resetBackoffOfChangedContainers(sized);
+        context.steps().revisitFailedPulls(pod, workerState);
         return new PodSnapshot(
                 sized,
                 observed,

@@ -5,6 +5,7 @@ import dev.kaptan.agent.plan.ObservedPod;
 import dev.kaptan.agent.plan.ResizeState;
 import dev.kaptan.agent.plan.RestartBackoff;
 import dev.kaptan.agent.spec.PodContainer;
+import dev.kaptan.agent.spec.ResizableResources;
 import dev.kaptan.runtime.Container;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** The state that a Pod worker keeps between syncs. Used only by the worker's thread. */
 final class PodWorkerState {
@@ -24,6 +26,8 @@ final class PodWorkerState {
     private final Map<String, ContainerStartFailure> failures = new HashMap<>();
 
     private final Map<String, String> images = new HashMap<>();
+    private final Map<String, ResizableResources> sizes = new HashMap<>();
+    private final Map<String, List<String>> pullInputs = new HashMap<>();
     private Map<String, String> messages = Map.of();
     private Instant volumesRefreshed = Instant.MIN;
     private List<String> volumeSources = List.of();
@@ -148,15 +152,44 @@ final class PodWorkerState {
         backOffs.compute(ended.name(), (name, old) -> RestartBackoff.next(old, failedAt, now));
     }
 
-    /** Lets a container with a new image start at once; upstream keys its backoffs by image. */
-    void resetBackoffOfChangedImages(Pod pod) {
+    /**
+     * Lets a container with a new image or new resources start at once; upstream keys its backoffs
+     * by both.
+     *
+     * @param pod the Pod with its allocated resources
+     */
+    void resetBackoffOfChangedContainers(Pod pod) {
         for (var container : PodContainer.all(pod)) {
             var before = images.put(container.name(), container.image());
-            if (before != null && !before.equals(container.image())) {
+            var size = ResizableResources.of(container);
+            var earlier = sizes.put(container.name(), size);
+            if ((before != null && !before.equals(container.image()))
+                    || (earlier != null && !earlier.isEquivalentTo(size))) {
                 backOffs.remove(container.name());
                 failures.remove(container.name());
             }
         }
+    }
+
+    /**
+     * Ends the pull backoff of each container whose pull may now have another result.
+     *
+     * @param inputs returns what the pull of an image depends on, by container name and image
+     */
+    void resetBackoffOfChangedPulls(BiFunction<String, String, List<String>> inputs) {
+        failures.entrySet()
+                .removeIf(each -> {
+                    if (!each.getValue().isPull()) {
+                        return false;
+                    }
+                    var now = inputs.apply(each.getKey(), each.getValue().image());
+                    var before = pullInputs.put(each.getKey(), now);
+                    return before != null && !before.equals(now);
+                });
+    }
+
+    boolean hasFailedPulls() {
+        return failures.values().stream().anyMatch(ContainerStartFailure::isPull);
     }
 
     void forgetConfigErrors() {
@@ -164,6 +197,7 @@ final class PodWorkerState {
     }
 
     void recordStart(String container) {
+        pullInputs.remove(container);
         failures.remove(container);
     }
 
@@ -175,6 +209,9 @@ final class PodWorkerState {
                                 failure.reason(),
                                 String.valueOf(failure.getMessage()),
                                 failure.image(),
-                                RestartBackoff.next(old == null ? null : old.backOff(), now, now)));
+                                RestartBackoff.next(
+                                        old != null && failure.backsOff() ? old.backOff() : null,
+                                        now,
+                                        now)));
     }
 }

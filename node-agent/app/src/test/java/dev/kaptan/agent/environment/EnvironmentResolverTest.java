@@ -51,7 +51,7 @@ class EnvironmentResolverTest {
         var pod = pod("Always", container);
         return new EnvironmentResolver(
                         REFERENCES,
-                        new ResourceFieldResolver(Map.of("cpu", new Quantity("2"))),
+                        new ResourceFieldResolver(() -> Map.of("cpu", new Quantity("2"))),
                         (owner, selector) -> "A='1'")
                 .of(
                         pod,

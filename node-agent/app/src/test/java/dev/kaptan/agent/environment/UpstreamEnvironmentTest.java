@@ -85,7 +85,7 @@ class UpstreamEnvironmentTest {
         var environment =
                 new EnvironmentResolver(
                         configSource,
-                        new ResourceFieldResolver(Map.of()),
+                        new ResourceFieldResolver(Map::of),
                         (owner, selector) -> null);
         var services = ServiceEnvVars.of(pod, configSource.services());
         var container = PodContainer.mainContainers(pod).getFirst();

@@ -87,7 +87,7 @@ class VolumeManagerTest {
                         directories,
                         configSource,
                         uid -> configSource,
-                        new ResourceFieldResolver(Map.of()),
+                        new ResourceFieldResolver(Map::of),
                         new ProjectedTokenCache(source, clock),
                         new CertificateProjector(new FakeCertificateSource(), clock),
                         new FakePersistentVolumeReader(),

@@ -148,7 +148,12 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public String runSandbox(SandboxSpec spec) {
         UserNamespaceCheck.check(spec, () -> info().handlers());
-        return limiter.create(() -> sandboxes.run(spec));
+        try {
+            return limiter.create(() -> sandboxes.run(spec));
+        } catch (ContainerRuntimeException e) {
+            features.onSandboxFailure();
+            throw e;
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.adapter.RuntimeLabels;
 import dev.kaptan.runtime.builtin.BuiltInImage;
@@ -36,6 +37,15 @@ final class FeatureProbeRunner {
      * @param feature the name of the tested feature, used to label the container
      */
     @Nullable String rejectionMessage(String feature, HostConfig config) {
+        var rejection = startError(feature, config);
+        if (rejection != null && startError(feature, HostConfig.newHostConfig()) != null) {
+            // No container starts now, as on a full disk, which says nothing about the feature.
+            throw ContainerRuntimeException.of(Kind.START, rejection);
+        }
+        return rejection;
+    }
+
+    private @Nullable String startError(String feature, HostConfig config) {
         Map<String, String> labels =
                 Map.of(
                         RuntimeLabels.NODE,

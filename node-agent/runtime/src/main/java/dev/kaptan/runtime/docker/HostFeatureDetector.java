@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Detects host features that Docker does not report, by starting test containers. A test runs in
- * the background when Docker first responds, or when a container first needs the feature. A
- * rejected feature is not tested again.
+ * the background when Docker first responds, or when a container first needs the feature. A result
+ * that makes a start fail is tested again, because the engine may have been restarted with other
+ * permissions.
  */
 final class HostFeatureDetector implements AutoCloseable {
 
@@ -100,8 +101,18 @@ final class HostFeatureDetector implements AutoCloseable {
         return outcome.rejection() == null ? requested : 0;
     }
 
+    /** Tests the OOM score again if it was accepted, because it may be why a sandbox failed. */
+    void onSandboxFailure() {
+        if (!negativeOomScore.isRejected()) {
+            negativeOomScore.forget();
+        }
+    }
+
     /** Throws if the host does not allow privileged containers. */
     void requirePrivileged() {
+        if (privileged.isRejected()) {
+            privileged.forget();
+        }
         String rejection = privileged.outcome().rejection();
         if (rejection != null) {
             throw ContainerRuntimeException.of(

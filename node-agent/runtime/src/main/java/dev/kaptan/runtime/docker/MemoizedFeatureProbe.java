@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Runs a feature probe once; concurrent callers wait for its result. A probe that throws is
- * repeated.
+ * Runs a feature probe once, until its result is forgotten; concurrent callers wait for its result.
+ * A probe that throws is repeated.
  */
 final class MemoizedFeatureProbe {
 
@@ -28,6 +28,11 @@ final class MemoizedFeatureProbe {
 
     MemoizedFeatureProbe(Supplier<@Nullable String> attempt) {
         this.attempt = attempt;
+    }
+
+    /** Makes the next caller run the probe again. */
+    void forget() {
+        sharedTask.set(null);
     }
 
     boolean isRejected() {

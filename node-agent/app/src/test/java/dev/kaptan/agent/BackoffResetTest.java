@@ -1,0 +1,131 @@
+package dev.kaptan.agent;
+
+import static dev.kaptan.agent.testing.TestPods.bound;
+
+import dev.kaptan.agent.plan.RestartBackoff;
+import dev.kaptan.agent.testing.AgentUnderTest;
+import dev.kaptan.agent.testing.TestApiServer;
+import dev.kaptan.agent.testing.TestPki;
+import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
+import dev.kaptan.runtime.memory.SimulatedBehavior;
+import dev.kaptan.testing.Polling;
+
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Tests that a backoff ends as soon as its cause may be gone. */
+class BackoffResetTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration BEFORE_THE_BACKOFF_ENDS =
+            RestartBackoff.INITIAL_DELAY.minusSeconds(2);
+    private static final String IMAGE = "busybox:1.36";
+
+    @TempDir static Path directory;
+    private static TestApiServer api;
+    private static InMemoryContainerRuntime runtime;
+    private static AgentUnderTest agent;
+
+    @BeforeAll
+    static void startAgent() throws Exception {
+        api = new TestApiServer();
+        runtime =
+                new InMemoryContainerRuntime(
+                                Clock.systemUTC(),
+                                spec ->
+                                        spec.resources().memoryLimitBytes() == 30 << 20
+                                                ? SimulatedBehavior.runsOutOfMemory(Duration.ZERO)
+                                                : SimulatedBehavior.runsForever())
+                        .withImage(IMAGE)
+                        .withFailingPull("built:1", "no such host")
+                        .withFailingPull("registry.example/private:1", "denied");
+        agent =
+                AgentUnderTest.start(
+                        api, directory.resolve("data"), new TestPki(directory), runtime);
+        AgentUnderTest.assignPodCidr(api);
+    }
+
+    @AfterAll
+    static void stopAgent() {
+        agent.close();
+        api.close();
+    }
+
+    private static void awaitState(String pod, String part, Duration timeout) {
+        Polling.await(timeout)
+                .until(() ->
+                        api.pod(pod).getStatus().getContainerStatuses().stream()
+                                .anyMatch(status ->
+                                        Serialization.asJson(status.getState()).contains(part)));
+    }
+
+    /** Saves the ten seconds until the agent would check by itself. */
+    private static void causeSync(String pod) {
+        api.merge(api.pods(pod), "{\"metadata\": {\"labels\": {\"sync\": \"now\"}}}");
+    }
+
+    @Test
+    void aResizeEndsACrashLoop() {
+        var pod = bound("small", IMAGE);
+        pod.getSpec()
+                .getContainers()
+                .getFirst()
+                .setResources(
+                        new ResourceRequirementsBuilder()
+                                .addToLimits("memory", new Quantity("30Mi"))
+                                .build());
+        api.create(pod);
+        awaitState("small", "CrashLoopBackOff", SOON);
+
+        api.merge(
+                api.pods("small").subresource("resize"),
+                """
+                {"spec": {"containers": [{"name": "app", "resources": {"limits": {"memory": "120Mi"}}}]}}
+                """);
+
+        awaitState("small", "running", BEFORE_THE_BACKOFF_ENDS);
+    }
+
+    @Test
+    void aLoadedImageEndsAPullBackoff() {
+        api.create(bound("early", "built:1"));
+        awaitState("early", "ImagePull", SOON);
+
+        runtime.withImage("built:1");
+        causeSync("early");
+
+        awaitState("early", "running", BEFORE_THE_BACKOFF_ENDS);
+    }
+
+    @Test
+    void aNewPullSecretEndsAPullBackoff() {
+        var pod = bound("denied", "registry.example/private:1");
+        pod.getSpec().getImagePullSecrets().add(new LocalObjectReference("login"));
+        api.create(pod);
+        awaitState("denied", "denied", SOON);
+
+        runtime.withFailingPull("registry.example/private:1", "second attempt");
+        api.create(
+                """
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: login}
+                type: kubernetes.io/dockerconfigjson
+                stringData:
+                  .dockerconfigjson: '{"auths": {"registry.example": {"username": "u", "password": "p"}}}'
+                """);
+        causeSync("denied");
+
+        awaitState("denied", "second attempt", BEFORE_THE_BACKOFF_ENDS);
+    }
+}
