@@ -121,8 +121,9 @@ public final class SignalObserver {
                 number(procDir, "sys/kernel/pid_max"), number(procDir, "sys/kernel/threads-max"));
     }
 
+    /** {@code Files.readString} would read one digit: a sysctl must be read in a single call. */
     private static long number(Path procDir, String file) throws IOException {
-        return Long.parseLong(Files.readString(procDir.resolve(file)).strip());
+        return Long.parseLong(Files.readAllLines(procDir.resolve(file)).getFirst().strip());
     }
 
     private @Nullable SignalObservation memory() {

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -263,5 +265,11 @@ class NodePressureStateTest {
         var observed = new SignalObserver(proc, proc, () -> null, () -> 100L).observe();
 
         assertThat(observed).containsEntry(EvictionSignal.MEMORY, new SignalObservation(100, 8192));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void readsAllDigitsOfTheKernelsProcessLimit() throws IOException {
+        assertThat(SignalObserver.maxProcesses(Path.of("/proc"))).isGreaterThan(300);
     }
 }
