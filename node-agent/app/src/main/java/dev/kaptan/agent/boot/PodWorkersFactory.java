@@ -93,6 +93,7 @@ record PodWorkersFactory(
                 new ContainerStarter(
                         base.runtime,
                         host.podHost,
+                        cgroups,
                         new EnvironmentResolver(
                                 base.configSource, host.resources, host.podHost::readEnvFile),
                         new InformerServiceEnvSource(context.informers().of(Service.class)),

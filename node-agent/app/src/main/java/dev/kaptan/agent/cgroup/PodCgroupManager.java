@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -41,6 +42,7 @@ public final class PodCgroupManager implements PodCgroups {
     private final CgroupStatsReader stats;
     private final Executor threads;
     private final Map<String, Applied> applied = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Void>> limiting = new ConcurrentHashMap<>();
 
     public PodCgroupManager(NodeCgroups node, CgroupStatsReader stats, Executor threads) {
         this.settings = node.settings();
@@ -69,7 +71,27 @@ public final class PodCgroupManager implements PodCgroups {
     }
 
     @Override
+    public void beginLimiting(Pod pod, Sandbox sandbox) {
+        limiting.put(
+                PodAccessors.uid(pod),
+                CompletableFuture.runAsync(() -> enforce(pod, sandbox, false), threads));
+    }
+
+    @Override
+    public void awaitLimits(String uid) {
+        var pending = limiting.remove(uid);
+        if (pending != null) {
+            pending.exceptionally(reportedByTheNextSync -> null).join();
+        }
+    }
+
+    @Override
     public Enforcement sync(Pod pod, @Nullable Sandbox sandbox, boolean resizing) {
+        awaitLimits(PodAccessors.uid(pod));
+        return enforce(pod, sandbox, resizing);
+    }
+
+    private Enforcement enforce(Pod pod, @Nullable Sandbox sandbox, boolean resizing) {
         if (sandbox == null ? !node.isReady() : !sandbox.labels().containsKey(PATH_LABEL)) {
             return Enforcement.NONE;
         }
@@ -131,6 +153,7 @@ public final class PodCgroupManager implements PodCgroups {
 
     @Override
     public void remove(String uid) {
+        awaitLimits(uid);
         var before = applied.remove(uid);
         var tree = node.isReady() ? node.tree() : null;
         if (tree == null) {

@@ -28,6 +28,12 @@ public interface PodCgroups {
                 }
 
                 @Override
+                public void beginLimiting(Pod pod, Sandbox sandbox) {}
+
+                @Override
+                public void awaitLimits(String uid) {}
+
+                @Override
                 public void remove(String uid) {}
             };
 
@@ -44,6 +50,15 @@ public interface PodCgroups {
 
     /** Creates the Pod's cgroup if possible, and returns the sandbox to run. */
     SandboxSpec create(Pod pod, SandboxSpec sandbox);
+
+    /**
+     * Sets the limits of a new sandbox's Pod while its first container is created, because a call
+     * to systemd is slow. The next {@link #sync} reports a failure.
+     */
+    void beginLimiting(Pod pod, Sandbox sandbox);
+
+    /** Waits for {@link #beginLimiting}. Must be called before a container starts. */
+    void awaitLimits(String uid);
 
     /**
      * Applies the Pod's resources to its cgroup. Does no I/O if they are in force.

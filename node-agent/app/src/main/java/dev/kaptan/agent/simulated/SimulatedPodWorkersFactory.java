@@ -131,6 +131,7 @@ record SimulatedPodWorkersFactory(
         return new ContainerStarter(
                 runtime,
                 host,
+                PodCgroups.NONE,
                 new EnvironmentResolver(
                         new ApiConfigMapAndSecretSource(context.client()),
                         new ResourceFieldResolver(() -> capacity),

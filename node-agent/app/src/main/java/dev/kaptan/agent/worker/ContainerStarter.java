@@ -1,5 +1,6 @@
 package dev.kaptan.agent.worker;
 
+import dev.kaptan.agent.cgroup.PodCgroups;
 import dev.kaptan.agent.container.ContainerSpecFactory;
 import dev.kaptan.agent.environment.EnvironmentResolver;
 import dev.kaptan.agent.handler.ProbeOrHookTarget;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 public final class ContainerStarter {
     private final ContainerRuntime runtime;
     private final PodHost host;
+    private final PodCgroups cgroups;
     private final EnvironmentResolver environment;
     private final ServiceEnvSource services;
     private final ContainerSpecFactory specs;
@@ -37,6 +39,7 @@ public final class ContainerStarter {
     public ContainerStarter(
             ContainerRuntime runtime,
             PodHost host,
+            PodCgroups cgroups,
             EnvironmentResolver environment,
             ServiceEnvSource services,
             ContainerSpecFactory specs,
@@ -45,6 +48,7 @@ public final class ContainerStarter {
             String hostIp) {
         this.runtime = runtime;
         this.host = host;
+        this.cgroups = cgroups;
         this.environment = environment;
         this.services = services;
         this.specs = specs;
@@ -84,6 +88,7 @@ public final class ContainerStarter {
         var spec = specOf(pod, container, step, sandbox, image).sharingProcessesOf(target);
         var id = create(pod, container, sandbox, spec);
         events.normal(pod, container.name(), "Created", "Container created");
+        cgroups.awaitLimits(PodAccessors.uid(pod));
         try {
             runtime.startContainer(id);
         } catch (ContainerRuntimeException failure) {

@@ -228,9 +228,10 @@ public final class PodActionExecutor {
         }
         view.relist();
         var sandbox = view.of(PodAccessors.uid(pod)).latestSandbox();
-        // Only now, so that a low CPU limit does not slow the sandbox's start. The next sync
-        // reports a failure.
-        cgroups.sync(pod, sandbox, false);
+        if (sandbox != null) {
+            // Only now, so that a low CPU limit does not slow the sandbox's start.
+            cgroups.beginLimiting(pod, sandbox);
+        }
         if (sandbox != null && sandbox.ip() != null) {
             network.get().admit(pod, sandbox.ip());
         }

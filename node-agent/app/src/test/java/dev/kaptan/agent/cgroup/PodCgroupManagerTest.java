@@ -88,7 +88,8 @@ class PodCgroupManagerTest {
     private Sandbox start(Pod pod) {
         var spec = create(pod);
         var sandbox = new Sandbox("s", spec.pod(), 0, true, null, spec.labels(), Instant.EPOCH);
-        cgroups.sync(pod, sandbox, false);
+        cgroups.beginLimiting(pod, sandbox);
+        cgroups.awaitLimits(TestPods.UID);
         return sandbox;
     }
 

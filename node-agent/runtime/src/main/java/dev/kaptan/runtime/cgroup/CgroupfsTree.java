@@ -55,7 +55,16 @@ record CgroupfsTree(CgroupMounts mounts, RootCommands root) implements CgroupTre
             throw new IOException("no cgroups are mounted in " + mounts.mountPoint());
         }
         for (var hierarchy : hierarchies) {
-            Files.createDirectories(Path.of(hierarchy + path(name)));
+            try {
+                Files.createDirectories(Path.of(hierarchy + path(name)));
+            } catch (FileSystemException e) {
+                // In a container, a hierarchy that limits nothing may be read-only.
+                if (e instanceof AccessDeniedException
+                        || mounts.isUnified()
+                        || hierarchy.endsWith("memory")) {
+                    throw e;
+                }
+            }
         }
         if (mounts.isUnified()) {
             var ancestor = mounts.mountPoint();
