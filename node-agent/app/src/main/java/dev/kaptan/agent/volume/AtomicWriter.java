@@ -79,7 +79,7 @@ final class AtomicWriter {
         setMode(path, file.mode());
         if (file.owner() != null) {
             int owner = Math.toIntExact(file.owner());
-            Files.setAttribute(path, "unix:uid", owner, LinkOption.NOFOLLOW_LINKS);
+            PodFileOwnership.change(path, "unix:uid", owner);
         }
     }
 

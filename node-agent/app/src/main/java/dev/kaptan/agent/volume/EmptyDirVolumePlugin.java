@@ -59,7 +59,7 @@ final class EmptyDirVolumePlugin implements VolumePlugin {
         }
         var group = FsGroupPermissions.of(setup.pod());
         if (group != null) {
-            group.grantWrite(path);
+            group.grantWriteInPod(path);
         }
         Files.createDirectories(ready.getParent());
         Files.writeString(ready, onDisk ? ON_DISK : IN_MEMORY);

@@ -38,7 +38,7 @@ record FsGroupPermissions(int gid) {
             walk.forEach(paths::add);
         }
         for (var path : paths) {
-            grant(path, READ);
+            grantInPod(path, READ);
         }
     }
 
@@ -47,16 +47,22 @@ record FsGroupPermissions(int gid) {
      * recursing.
      */
     void grantReadShallow(Path directory) throws IOException {
-        grant(directory, READ);
+        grantInPod(directory, READ);
         try (var entries = Files.newDirectoryStream(directory, Files::isSymbolicLink)) {
             for (var link : entries) {
-                grant(link, READ);
+                grantInPod(link, READ);
             }
         }
     }
 
-    void grantWrite(Path path) throws IOException {
-        grant(path, READ_WRITE);
+    /** Grants the group write access to the new directory of an {@code emptyDir}. */
+    void grantWriteInPod(Path directory) throws IOException {
+        grantInPod(directory, READ_WRITE);
+    }
+
+    private void grantWrite(Path path) throws IOException {
+        Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+        addBits(path, READ_WRITE);
     }
 
     /**
@@ -92,8 +98,12 @@ record FsGroupPermissions(int gid) {
                 && ((Integer) Files.getAttribute(directory, "unix:mode") & desired) == desired;
     }
 
-    private void grant(Path path, int bits) throws IOException {
-        Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+    private void grantInPod(Path path, int bits) throws IOException {
+        PodFileOwnership.change(path, "unix:gid", gid);
+        addBits(path, bits);
+    }
+
+    private static void addBits(Path path, int bits) throws IOException {
         if (Files.isSymbolicLink(path)) {
             return;
         }
