@@ -60,6 +60,10 @@ public final class NativeFileDescriptor implements AutoCloseable {
                 function("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
         private static final MethodHandle FTRUNCATE =
                 function("ftruncate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG));
+        private static final MethodHandle FALLOCATE =
+                function(
+                        "fallocate",
+                        FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
         private static final MethodHandle SYNCFS =
                 function("syncfs", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
         private static final MethodHandle CLOSE =
@@ -191,6 +195,16 @@ public final class NativeFileDescriptor implements AutoCloseable {
                 call(error -> (int) LibcFunctions.FTRUNCATE.invokeExact(error, descriptor, size));
         if (result < 0) {
             throw new IOException("a file cannot be resized: error " + -result);
+        }
+    }
+
+    /** Allocates disk space for the file without writing it. */
+    public void allocate(long size) throws IOException {
+        long result =
+                call(error ->
+                        (int) LibcFunctions.FALLOCATE.invokeExact(error, descriptor, 0, 0L, size));
+        if (result < 0) {
+            throw new IOException("disk space cannot be allocated: error " + -result);
         }
     }
 

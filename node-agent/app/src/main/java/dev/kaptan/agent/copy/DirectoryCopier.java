@@ -26,7 +26,7 @@ import java.util.Map;
  * are. Uses reflinks where the file system supports them. Skips pipes, sockets, devices and mounts
  * below the directory.
  */
-final class DirectoryCopier {
+public final class DirectoryCopier {
     private static final int MAX_DEPTH = 500;
     private static final int MAX_ATTEMPTS = 100;
 
@@ -39,7 +39,7 @@ final class DirectoryCopier {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     /** Called before each file and each large chunk; throws to abort the copy. */
-    interface AbortCheck {
+    public interface AbortCheck {
         void check() throws IOException;
     }
 
@@ -63,6 +63,17 @@ final class DirectoryCopier {
      * @throws IOException at the first file that cannot be copied; the partial copy remains
      */
     static void copy(Path source, Path target, AbortCheck abortCheck) throws IOException {
+        copyWithoutSync(source, target, abortCheck);
+        try (var done = NativeFileDescriptor.read(target)) {
+            done.sync();
+        }
+    }
+
+    /**
+     * Like {@link #copy}, but the caller must sync the file system before it relies on the copy.
+     */
+    public static void copyWithoutSync(Path source, Path target, AbortCheck abortCheck)
+            throws IOException {
         try (var held = NativeFileDescriptor.openPath(source)) {
             if (held == null) {
                 throw new NoSuchFileException(source.toString());
@@ -71,9 +82,6 @@ final class DirectoryCopier {
             var users = UserXattrCopier.between(source, target.resolveSibling(""));
             var copy = new DirectoryCopier(abortCheck, users, stat.key().device());
             copy.copyDirectory(held, stat, target, target, 0);
-        }
-        try (var done = NativeFileDescriptor.read(target)) {
-            done.sync();
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.CheckpointFile;
 import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ record CsiVolumeDirectory(Path directory, String mountName) {
     }
 
     void write(CsiVolumeData volumeData) throws IOException {
-        CheckpointFile.write(
+        DurableFiles.write(
                 directory.resolve(DATA_FILE),
                 JsonMapper.shared().writeValueAsString(volumeData.toMap()));
     }
@@ -89,7 +89,7 @@ record CsiVolumeDirectory(Path directory, String mountName) {
         } catch (DirectoryNotEmptyException filled) {
             throw new IOException(path() + " is not mounted and not empty", filled);
         }
-        CheckpointFile.delete(directory.resolve(DATA_FILE));
+        DurableFiles.delete(directory.resolve(DATA_FILE));
         Files.deleteIfExists(directory);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.csi;
 
-import dev.kaptan.agent.plugin.CheckpointFile;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ public final class KubeletDirectorySelector {
         var directory = new KubeletDirectory(place);
         directory.create();
         if (!place.equals(noted)) {
-            CheckpointFile.write(data.resolve(RECORD_FILE), place + "\n");
+            DurableFiles.write(data.resolve(RECORD_FILE), place + "\n");
         }
         return directory;
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.device;
 
-import dev.kaptan.agent.plugin.CheckpointFile;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,12 +62,12 @@ final class ClaimInfoCache {
     }
 
     void write(ClaimInfo claimInfo) throws IOException {
-        CheckpointFile.write(file(claimInfo), JsonMapper.shared().writeValueAsString(claimInfo));
+        DurableFiles.write(file(claimInfo), JsonMapper.shared().writeValueAsString(claimInfo));
         all.put(claimInfo.key(), claimInfo);
     }
 
     void remove(ClaimInfo claimInfo) throws IOException {
-        CheckpointFile.delete(file(claimInfo));
+        DurableFiles.delete(file(claimInfo));
         all.remove(claimInfo.key());
     }
 

@@ -1,12 +1,9 @@
 package dev.kaptan.agent.image;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
@@ -98,7 +95,8 @@ public final class ImagePullRecords {
         try {
             recover();
             prune(before);
-            append(intent, Stream.concat(Stream.of(name.repository()), before.stream()).toList());
+            DurableFiles.append(
+                    intent, Stream.concat(Stream.of(name.repository()), before.stream()).toList());
             var image = attempt(name, credential, intent);
             if (!before.contains(image.id()) || Files.exists(record(image.id()))) {
                 grant(image, credential == null ? List.of(ANONYMOUS) : grants(image, credential));
@@ -168,7 +166,7 @@ public final class ImagePullRecords {
         try {
             var file = record(image.id());
             if (!Files.exists(file) || !read(file).containsAll(grants)) {
-                append(file, grants);
+                DurableFiles.append(file, grants);
             }
         } finally {
             WRITING.unlock();
@@ -211,11 +209,6 @@ public final class ImagePullRecords {
 
     private Path record(String imageId) {
         return pulled.resolve(imageId.replace(':', '-'));
-    }
-
-    private static void append(Path file, List<String> lines) throws IOException {
-        Files.createDirectories(file.resolveSibling(""));
-        Files.write(file, lines, CREATE, APPEND, SYNC);
     }
 
     private static List<String> read(Path file) throws IOException {

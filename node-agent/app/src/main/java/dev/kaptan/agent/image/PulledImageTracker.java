@@ -3,6 +3,7 @@ package dev.kaptan.agent.image;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.builtin.BuiltInImage;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,10 +123,7 @@ public final class PulledImageTracker {
         var text = new StringWriter();
         try {
             properties.store(text, null);
-            Files.createDirectories(file.getParent());
-            var fresh = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(fresh, text.toString());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(file, text.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.resize;
 
+import dev.kaptan.service.DurableFiles;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -9,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import java.util.function.Function;
 
@@ -48,9 +49,11 @@ public final class AllocationCheckpoints {
         var text = new StringWriter();
         try {
             allocation.write().store(text, null);
-            var fresh = path.resolveSibling(path.getFileName() + ".new");
-            Files.writeString(fresh, text.toString());
-            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+            if (!Files.isDirectory(path.resolveSibling(""))) {
+                throw new NoSuchFileException(
+                        path.toString()); // do not recreate a removed Pod's directory
+            }
+            DurableFiles.write(path, text.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

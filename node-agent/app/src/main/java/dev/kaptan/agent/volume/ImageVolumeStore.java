@@ -5,8 +5,10 @@ import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.linux.NativeFileDescriptor;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.service.DurableFiles;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -21,7 +23,6 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -128,8 +129,7 @@ public final class ImageVolumeStore {
         var lock = locks.computeIfAbsent(name, id -> new ReentrantLock());
         lock.lock();
         try {
-            Files.createDirectories(marker.getParent());
-            Files.writeString(marker, name);
+            DurableFiles.write(marker, name);
             if (!Files.isDirectory(unpacked.resolve(name))) {
                 unpackLayers(image, name);
             }
@@ -152,7 +152,10 @@ public final class ImageVolumeStore {
         try {
             var writer = new LayerUnpacker(root, () -> requireFreeSpace(0));
             runtime.readLayers(image.id(), work, writer::write);
-            Files.move(root, unpacked.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            try (var directory = NativeFileDescriptor.read(unpacked)) {
+                directory.sync(); // faster than a sync of each of the image's files
+            }
+            DurableFiles.rename(root, unpacked.resolve(name));
         } finally {
             SafeTreeRemover.remove(unpacked, unfinished);
         }
@@ -206,7 +209,7 @@ public final class ImageVolumeStore {
         SafeTreeRemover.remove(unpacked, unfinished);
         var image = unpacked.resolve(name);
         if (Files.exists(image)) {
-            Files.move(image, unpacked.resolve(unfinished), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(image, unpacked.resolve(unfinished));
             SafeTreeRemover.remove(unpacked, unfinished);
         }
     }

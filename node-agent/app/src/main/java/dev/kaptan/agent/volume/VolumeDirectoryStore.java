@@ -1,13 +1,13 @@
 package dev.kaptan.agent.volume;
 
 import dev.kaptan.runtime.host.PrivateDirectories;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
 /**
@@ -58,10 +58,8 @@ public final class VolumeDirectoryStore {
 
     /** Atomically moves the staged directory to its final name. */
     public void commitStaging(String name) throws IOException {
-        Files.move(
-                root.resolve(UNFINISHED).resolve(requireValidName(name)),
-                root.resolve(name),
-                StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(
+                root.resolve(UNFINISHED).resolve(requireValidName(name)), root.resolve(name));
     }
 
     /** Removes an unfinished staged directory. */
@@ -86,6 +84,7 @@ public final class VolumeDirectoryStore {
                 throw created;
             }
         }
+        DurableFiles.sync(root);
         return directory;
     }
 

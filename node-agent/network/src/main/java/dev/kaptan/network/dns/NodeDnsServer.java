@@ -2,6 +2,7 @@ package dev.kaptan.network.dns;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.network.event.WarningEventReporter.WarningSink;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.RetryingSocketBinder;
 
 import org.jspecify.annotations.Nullable;
@@ -89,8 +90,7 @@ public final class NodeDnsServer implements AutoCloseable {
         var listener = DnsListener.open(handler, previous, DnsListener.TCP_TIMEOUT);
         if (portFile != null && listener.portNumber() != previous) {
             try {
-                Files.createDirectories(portFile.resolveSibling(""));
-                Files.writeString(portFile, listener.portNumber() + "\n");
+                DurableFiles.write(portFile, listener.portNumber() + "\n");
             } catch (IOException e) {
                 LOG.debug("the DNS port cannot be recorded", e);
             }

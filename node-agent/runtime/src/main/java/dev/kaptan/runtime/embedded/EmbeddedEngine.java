@@ -11,6 +11,7 @@ import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.runtime.kernel.OomScores;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Consumer;
 
 /**
@@ -163,7 +163,7 @@ public final class EmbeddedEngine {
                     || !process.isListening()
                     || !config.equals(writtenConfig())) {
                 process.stop();
-                writePrivately(files.config(), config);
+                DurableFiles.write(files.config(), config); // it may contain registry passwords
                 process.start(engineBinaries, System.getenv());
             }
             process.find().ifPresent(containerd -> OomScores.protect(containerd.pid()));
@@ -197,13 +197,6 @@ public final class EmbeddedEngine {
         }
     }
 
-    /** Writes a file that may contain registry passwords. */
-    private static void writePrivately(Path file, String text) throws IOException {
-        Files.writeString(file, "");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        Files.writeString(file, text);
-    }
-
     private static void link(Path link, Path target) throws IOException {
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, target);
@@ -235,8 +228,7 @@ public final class EmbeddedEngine {
             if (what.isEmpty()) {
                 Files.deleteIfExists(files.waitReasonFile());
             } else {
-                Files.createDirectories(files.directory());
-                Files.writeString(files.waitReasonFile(), what);
+                DurableFiles.write(files.waitReasonFile(), what);
             }
         } catch (IOException e) {
             LOG.debug("Failed to record what the engine is waiting for", e);

@@ -2,6 +2,7 @@ package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,7 @@ public final class NetworkToolsFetcher {
             install(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
             Files.deleteIfExists(directory.resolve(FAILURE));
         } catch (ContainerRuntimeException failure) {
-            Files.writeString(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
+            DurableFiles.write(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
         }
     }
 

@@ -1,17 +1,18 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A directory of unpacked programs. It is populated in a sibling staging directory and replaced as
@@ -50,15 +51,15 @@ record PackageDirectory(Path path) {
     void swap() throws IOException {
         FileTrees.delete(previous());
         if (Files.exists(path)) {
-            Files.move(path, previous());
+            DurableFiles.rename(path, previous());
         }
-        Files.move(staging(), path);
+        DurableFiles.publish(staging(), path);
     }
 
     /** Undoes {@link #swap}. */
     void rollBack() throws IOException {
-        Files.move(path, staging());
-        Files.move(previous(), path);
+        DurableFiles.rename(path, staging());
+        DurableFiles.rename(previous(), path);
     }
 
     void cleanUp() throws IOException {
@@ -123,12 +124,10 @@ record PackageDirectory(Path path) {
     }
 
     private void write(String name, Map<String, String> versions) throws IOException {
-        var draft = Files.createTempFile(path, name, ".new");
-        Files.write(
-                draft,
+        DurableFiles.write(
+                path.resolve(name),
                 versions.entrySet().stream()
-                        .map(each -> each.getKey() + " " + each.getValue())
-                        .toList());
-        Files.move(draft, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                        .map(each -> each.getKey() + " " + each.getValue() + "\n")
+                        .collect(Collectors.joining()));
     }
 }

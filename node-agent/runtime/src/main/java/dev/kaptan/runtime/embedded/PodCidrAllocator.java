@@ -3,6 +3,7 @@ package dev.kaptan.runtime.embedded;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ record PodCidrAllocator(CidrClaims claims) {
             throw EngineSetupErrors.unavailable(
                     "no range of addresses is free for Pods: choose one with kaptan up --pod-cidr");
         }
-        Files.writeString(files.podRange(), range + "\n");
+        DurableFiles.write(files.podRange(), range + "\n");
         return range;
     }
 
@@ -54,8 +55,7 @@ record PodCidrAllocator(CidrClaims claims) {
                     "another cluster on this host already uses the Pod CIDR (%s) of this one: remove it first"
                             .formatted(range));
         }
-        Files.createDirectories(files.directory());
-        Files.writeString(files.podRange(), range + "\n");
+        DurableFiles.write(files.podRange(), range + "\n");
     }
 
     /** Releases an engine's Pod CIDR, even if the file that records it is missing. Idempotent. */

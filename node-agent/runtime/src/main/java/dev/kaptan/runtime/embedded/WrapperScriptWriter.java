@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.service.DurableFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /**
@@ -48,15 +48,12 @@ final class WrapperScriptWriter {
                         .findFirst()
                         .orElseThrow(() ->
                                 EngineSetupErrors.unavailable("the fetched packages lack " + file));
-        Files.createDirectories(script.resolveSibling(""));
-        var draft = script.resolveSibling(name + ".new");
-        Files.writeString(
-                draft,
+        DurableFiles.write(
+                script,
                 SCRIPT.formatted(
                         home.toString().replace("'", "'\\''"),
                         program,
-                        multiCall ? " " + name : ""));
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.move(draft, script, StandardCopyOption.ATOMIC_MOVE);
+                        multiCall ? " " + name : ""),
+                DurableFiles.Mode.EXECUTABLE);
     }
 }

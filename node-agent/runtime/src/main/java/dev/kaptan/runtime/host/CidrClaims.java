@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.host;
 
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,8 +69,11 @@ public record CidrClaims(Path directory) {
     public boolean tryClaim(Ipv4Cidr range, Path owner) throws IOException {
         var claim = claimFile(range);
         try {
-            Files.createDirectories(directory);
-            Files.writeString(claim, owner.toString(), StandardOpenOption.CREATE_NEW);
+            if (Files.exists(claim)) {
+                throw new FileAlreadyExistsException(
+                        claim.toString()); // without writing, for a full disk
+            }
+            DurableFiles.create(claim, owner.toString(), DurableFiles.Mode.READABLE);
             return true;
         } catch (AccessDeniedException e) {
             return true;
@@ -81,9 +84,6 @@ public record CidrClaims(Path directory) {
             }
             Files.deleteIfExists(claim); // the owner's directory was deleted by hand
             return tryClaim(range, owner);
-        } catch (IOException e) {
-            Files.deleteIfExists(claim); // a full disk leaves an empty file, which names no owner
-            throw e;
         }
     }
 

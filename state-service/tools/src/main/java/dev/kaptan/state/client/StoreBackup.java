@@ -2,6 +2,7 @@ package dev.kaptan.state.client;
 
 import dev.kaptan.etcd.api.MaintenanceGrpc;
 import dev.kaptan.etcd.api.SnapshotRequest;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.mvcc.StoreSnapshot;
 import dev.kaptan.state.restore.MemberDataDirectory;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /** Writes a store's state, consistent at one revision, to a file. */
 public final class StoreBackup {
@@ -54,11 +54,7 @@ public final class StoreBackup {
         try {
             write(source, unfinished);
             var summary = new BackupFile(unfinished).verify();
-            Files.move(
-                    unfinished,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.rename(unfinished, file);
             return summary;
         } finally {
             Files.deleteIfExists(unfinished);

@@ -1,5 +1,6 @@
 package dev.kaptan.state.restore;
 
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.state.codec.Fsync;
 
 import java.io.IOException;
@@ -13,9 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Replaces several directories under one parent atomically, even across a crash. Each new directory
- * is first written as {@code NAME.restoring}. Creating the file {@code restore-committed} commits
- * all of them; if the renames are then interrupted, {@link #finish} completes them.
+ * Replaces several directories at any depth under one parent atomically, even across a crash. Each
+ * new directory is first written as {@code NAME.restoring}. Creating the file {@code
+ * restore-committed} commits all of them; if the renames are then interrupted, {@link #finish}
+ * completes them.
  *
  * <p>Each old directory is kept as {@code NAME.replaced} until the next replacement.
  *
@@ -48,11 +50,7 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names) {
         for (var name : names) {
             requireUnused(parent.resolve(name));
         }
-        var unfinished = parent.resolve(COMMITTED + ".new");
-        Files.write(unfinished, names);
-        Fsync.sync(unfinished);
-        Files.move(unfinished, parent.resolve(COMMITTED), StandardCopyOption.ATOMIC_MOVE);
-        Fsync.sync(parent);
+        DurableFiles.write(parent.resolve(COMMITTED), String.join("\n", names) + "\n");
         finish();
     }
 
@@ -74,7 +72,7 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names) {
                 replace(name, steps);
             }
             steps.add(() -> Fsync.sync(parent));
-            steps.add(() -> Files.delete(committed));
+            steps.add(() -> DurableFiles.delete(committed));
         } else {
             for (var staged : stagedDirectories()) {
                 steps.add(() -> delete(staged));
@@ -94,7 +92,7 @@ public record AtomicDirectoryReplacer(Path parent, List<String> names) {
             steps.add(() -> delete(replaced));
             steps.add(() -> Files.move(target, replaced, StandardCopyOption.ATOMIC_MOVE));
         }
-        steps.add(() -> Files.move(staged, target, StandardCopyOption.ATOMIC_MOVE));
+        steps.add(() -> DurableFiles.rename(staged, target));
     }
 
     private List<Path> stagedDirectories() {

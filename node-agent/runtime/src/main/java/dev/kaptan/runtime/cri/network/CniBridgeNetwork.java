@@ -6,6 +6,7 @@ import dev.kaptan.linux.BridgeDevice;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.SandboxSpec;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,9 +71,9 @@ public final class CniBridgeNetwork implements CniNetwork {
         Path file = settings.configDirectory().resolve("10-kaptan.conflist");
         String text = BridgeCniConfig.text(node, settings, podCidr);
         try {
-            Files.createDirectories(settings.configDirectory());
+
             if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-                Files.writeString(file, text);
+                DurableFiles.write(file, text);
             }
         } catch (IOException e) {
             throw ContainerRuntimeException.of(
