@@ -181,7 +181,7 @@ class EncryptedObjectsTest {
     }
 
     @Test
-    void aLostKeyIsNamedAndOtherSecretsAreServed() throws IOException {
+    void aLostKeyIsNamedAndFailsEveryListThatWouldOmitTheSecret() throws IOException {
         try (var server = server()) {
             server.post(SECRETS, secret("lost", "s3cret"));
         }
@@ -191,9 +191,20 @@ class EncryptedObjectsTest {
             server.post(SECRETS, secret("found", "s3cret"));
             assertThat(server.failure(call("GET", SECRETS + "/lost", "")).status().message())
                     .isEqualTo(KEY + "lost cannot be decrypted: no key " + lost + " is configured");
-            assertThat(Json.objectsAt(server.get(SECRETS), "items"))
-                    .extracting(item -> Json.text(item, "metadata", "name"))
-                    .containsExactly("found");
+            for (var method : List.of("GET", "DELETE")) {
+                var status = server.failure(call(method, SECRETS, "")).status();
+                assertThat(status.code()).isEqualTo(500);
+                assertThat(status.message()).contains(KEY + "lost cannot be decrypted");
+            }
+            assertThat(
+                            Json.objectsAt(
+                                    server.get(SECRETS + "?fieldSelector=metadata.name=found"),
+                                    "items"))
+                    .hasSize(1);
+            assertThat(
+                            Json.objectsAt(
+                                    server.get("/api/v1/namespaces/kube-system/secrets"), "items"))
+                    .isEmpty();
             assertThat(
                             new StorageReencryptor(store, ReloadingEncryptionConfig.read(file))
                                     .run()
@@ -201,6 +212,9 @@ class EncryptedObjectsTest {
                     .singleElement()
                     .asString()
                     .contains(lost);
+
+            store.delete(KEY + "lost", store.get(KEY + "lost").modRevision());
+            assertThat(names(server)).containsExactly("found");
         }
     }
 

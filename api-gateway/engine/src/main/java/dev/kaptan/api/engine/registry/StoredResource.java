@@ -138,8 +138,7 @@ final class StoredResource implements AutoCloseable {
                     revised ? StoredJsonCodec.toStore(tree) : json,
                     tree);
         } catch (RuntimeException e) {
-            if (e instanceof StoreException away
-                    && away.reason() == StoreException.Reason.UNAVAILABLE) {
+            if (e instanceof StoreException) {
                 throw e; // the object exists, so it must not be treated as deleted
             }
             LOG.error("{} cannot be read and is left out: {}", entry.key(), e.toString());

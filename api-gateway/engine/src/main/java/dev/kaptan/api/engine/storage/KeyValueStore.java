@@ -29,6 +29,14 @@ public interface KeyValueStore extends AutoCloseable {
     long currentRevision();
 
     /**
+     * Returns why the store's disk cannot take writes, or an empty string if it can. Returns null
+     * if the disk is unknown to this process.
+     */
+    default @Nullable String diskFailure() {
+        return null;
+    }
+
+    /**
      * Writes {@code value} if the key's mod revision is {@code expectedModRevision}. An expected
      * revision of 0 means that the key must not exist.
      */

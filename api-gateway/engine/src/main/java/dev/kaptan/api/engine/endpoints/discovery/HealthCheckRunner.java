@@ -17,6 +17,7 @@ public final class HealthCheckRunner {
     static final String PING = "ping";
     static final String STORE = "etcd";
     static final String KMS_PROVIDERS = "kms-providers";
+    static final String DISK_SPACE = "disk-space";
     static final String SHUTDOWN = "shutdown";
 
     private final KeyValueStore store;
@@ -46,6 +47,10 @@ public final class HealthCheckRunner {
         }
         if (selected.test(STORE)) {
             checks.add(new HealthCheck(STORE, storeFailure()));
+        }
+        String disk = selected.test(DISK_SPACE) ? store.diskFailure() : null;
+        if (disk != null) {
+            checks.add(new HealthCheck(DISK_SPACE, disk));
         }
         String plugins = selected.test(KMS_PROVIDERS) ? values.pluginFailure() : null;
         if (plugins != null) {

@@ -19,7 +19,10 @@ final class HealthEndpoints {
             Set.of(HealthCheckRunner.PING, HealthCheckRunner.STORE);
 
     private static final Set<String> READINESS_ONLY_CHECKS =
-            Set.of(HealthCheckRunner.KMS_PROVIDERS, HealthCheckRunner.SHUTDOWN);
+            Set.of(
+                    HealthCheckRunner.KMS_PROVIDERS,
+                    HealthCheckRunner.DISK_SPACE,
+                    HealthCheckRunner.SHUTDOWN);
 
     private final HealthCheckRunner checks;
 

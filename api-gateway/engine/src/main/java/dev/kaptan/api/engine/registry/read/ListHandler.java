@@ -93,6 +93,7 @@ public final class ListHandler {
             ListOptions options,
             OutputFormat format) {
         ObjectSelection selection = options.selection();
+        resource.cache().requireDecryptable(selection);
         String from = begin.start().isEmpty() ? "" : selection.prefix() + begin.start();
         var page = state.list(selection, from, options.limit());
         ObjectNode metadata = Json.object();

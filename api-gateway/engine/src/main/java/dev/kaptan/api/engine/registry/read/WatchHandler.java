@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames.Sink;
 import dev.kaptan.api.engine.registry.ServedResource;
+import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CacheWatcher;
 import dev.kaptan.api.engine.storage.cache.WatchCache;
 import dev.kaptan.api.model.status.ApiException;
@@ -118,6 +119,12 @@ public final class WatchHandler {
         Boolean initial = options.sendInitialEvents();
         if (initial == null ? revision == null || revision == 0 : initial) {
             long least = revision == null ? cache.storeRevision() : revision;
+            cache.notOlderThan(Math.max(1, least));
+            try {
+                cache.requireDecryptable(options.selection());
+            } catch (StoreException e) {
+                throw ApiException.internalError(e);
+            }
             return cache.watchWithState(options.selection(), least);
         }
         return cache.watch(options.selection(), revision == null ? 0 : revision);

@@ -33,6 +33,7 @@ public final class DeleteCollectionHandler {
         ListOptions listed = ListOptions.forList(resource, request.info(), request.query());
         WriteTarget target = WriteTarget.of(resource, request);
         CacheSnapshot state = resource.cache().consistent();
+        resource.cache().requireDecryptable(listed.selection());
         var page = state.list(listed.selection(), "", listed.limit());
         page.objects().forEach(object -> delete(target, object, options));
         ObjectNode metadata = Json.object();

@@ -65,6 +65,11 @@ public record ObjectSelection(String prefix, LabelSelector labels, List<FieldReq
         return labels.matchesEverything() && fields.isEmpty();
     }
 
+    /** Returns whether an object with this key and unknown content may be selected. */
+    boolean mayContain(String key) {
+        return prefix.endsWith("/") ? key.startsWith(prefix) : key.equals(prefix);
+    }
+
     boolean contains(CachedObject object) {
         return object.key().startsWith(prefix)
                 && fields.stream().allMatch(term -> term.matches(object))

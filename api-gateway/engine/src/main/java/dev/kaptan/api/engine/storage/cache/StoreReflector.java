@@ -50,6 +50,7 @@ final class StoreReflector implements AutoCloseable {
     private volatile int failures;
     private volatile int pages;
     private @Nullable AutoCloseable watch;
+    private volatile @Nullable WatchListener listener;
 
     StoreReflector(KeyValueStore store, String prefix, ChangeSink changeSink) {
         this.store = store;
@@ -64,6 +65,15 @@ final class StoreReflector implements AutoCloseable {
     /** Returns the number of list pages read from the store so far. */
     int pages() {
         return pages;
+    }
+
+    /** Lists again in the background, unless the watch is reconnecting already. */
+    synchronized void relist() {
+        var current = listener;
+        if (current != null && !current.ended) {
+            listed = false;
+            current.failed(StoreException.unavailable("an encryption key was added", null));
+        }
     }
 
     private void connect() {
@@ -87,7 +97,9 @@ final class StoreReflector implements AutoCloseable {
                 list();
                 listed = true;
             }
-            watch = store.watch(prefix, changeSink.revision() + 1, new WatchListener());
+            var fresh = new WatchListener();
+            watch = store.watch(prefix, changeSink.revision() + 1, fresh);
+            listener = fresh;
             return true;
         } catch (StoreException e) {
             failures++;

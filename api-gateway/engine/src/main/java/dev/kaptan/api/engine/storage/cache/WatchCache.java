@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,7 +33,8 @@ public final class WatchCache implements AutoCloseable {
     private record KeyChange(String key, @Nullable CachedObject current) {}
 
     /**
-     * Decodes stored entries into cached objects. Returns null for entries that are not objects.
+     * Decodes stored entries into cached objects. Returns null for entries that are not objects,
+     * and throws a {@code StoreException} for those that cannot be decrypted.
      */
     @FunctionalInterface
     public interface EntryDecoder {
@@ -45,6 +45,7 @@ public final class WatchCache implements AutoCloseable {
     private final StoreRevisionReader barrier;
     private final EntryDecoder decoder;
     private final StoreReflector feed;
+    private final UndecryptableEntries undecryptable = new UndecryptableEntries();
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
@@ -209,6 +210,16 @@ public final class WatchCache implements AutoCloseable {
             return window.at(targetRevision);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Fails, as upstream does, if a list would omit an object that cannot be decrypted. */
+    public void requireDecryptable(ObjectSelection selection) {
+        Entry entry = undecryptable.firstIn(selection);
+        if (entry != null) {
+            decoder.decode(entry); // throws while the key is missing
+            feed.relist();
+            throw ApiException.timeout("an encryption key was added", RETRY_AFTER_SECONDS);
         }
     }
 
@@ -390,9 +401,7 @@ public final class WatchCache implements AutoCloseable {
         public void replace(long listed, List<Entry> entries) {
             // The store orders keys by their UTF-8 bytes, which is not always the order of Strings.
             List<CachedObject> sorted =
-                    entries.stream()
-                            .map(decoder::decode)
-                            .filter(Objects::nonNull)
+                    undecryptable.decodeAll(entries, decoder::decode).stream()
                             .sorted(Comparator.comparing(CachedObject::key))
                             .toList();
             OrderStatisticTree<String, CachedObject> fresh =
@@ -404,6 +413,7 @@ public final class WatchCache implements AutoCloseable {
             try {
                 indexedWatchers.endAll();
                 objects = fresh;
+                undecryptable.retain(entries, new CacheSnapshot(listed, fresh));
                 window.clear();
                 window = new WatchEventHistory(new CacheSnapshot(listed, fresh));
                 newestEvent = listed;
@@ -439,6 +449,7 @@ public final class WatchCache implements AutoCloseable {
         }
 
         private void applyChange(KeyChange change, long eventRevision) {
+            undecryptable.remove(change.key());
             CachedObject previous = objects.get(change.key());
             CachedObject current = change.current();
             if (current == null && previous == null) {
