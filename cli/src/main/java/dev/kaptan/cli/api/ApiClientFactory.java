@@ -18,7 +18,7 @@ public final class ApiClientFactory {
      * The readiness path. It excludes the KMS check, because the API server can serve unencrypted
      * resources while a KMS plugin is down.
      */
-    public static final String READYZ_PATH = "/readyz?exclude=kms-providers";
+    public static final String READYZ_PATH = "/readyz?exclude=kms-providers&exclude=disk-space";
 
     private ApiClientFactory() {}
 

@@ -4,6 +4,7 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.relay.ApiServerRelay;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.service.DurableFiles;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,10 +17,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Discovers the cluster's API servers and saves them in the file {@code api-servers}. A joined node
@@ -133,9 +134,8 @@ public final class ApiServerDiscovery implements AutoCloseable {
 
     /** Writes the file atomically. */
     private static void write(Path file, List<URI> servers) throws IOException {
-        var scratch = file.resolveSibling("api-servers.new");
-        Files.write(scratch, servers.stream().map(URI::toString).toList());
-        Files.move(scratch, file, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.write(
+                file, servers.stream().map(server -> server + "\n").collect(Collectors.joining()));
     }
 
     @Override

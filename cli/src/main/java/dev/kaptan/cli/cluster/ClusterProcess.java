@@ -5,17 +5,19 @@ import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ListenPortChecker;
 import dev.kaptan.cli.datadir.DataDirectory;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.pki.CertificateSubjects;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.pki.ClusterRootKeys;
 import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.cli.store.StoreSnapshotRepository;
 import dev.kaptan.cli.supervisor.SupervisorHeartbeatSender;
+import dev.kaptan.cli.volumes.VolumeData;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;
-import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -42,6 +44,7 @@ public final class ClusterProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterProcess.class);
     private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofHours(12);
+    private static final Duration RESERVE_REFILL_INTERVAL = Duration.ofSeconds(30);
 
     private ClusterOptions options;
     private final StopSignal stop = new StopSignal();
@@ -148,8 +151,7 @@ public final class ClusterProcess {
             var loaded = snapshots().load(request.name(), load.revision());
             return () -> request.succeed(loaded);
         } catch (IOException | RuntimeException e) {
-            new AtomicDirectoryReplacer(options.dataDirectory(), DataDirectoryLayout.STORES)
-                    .finish();
+            new VolumeData(options.dataDirectory()).replacer().finish();
             return () -> request.reject(e);
         }
     }
@@ -167,6 +169,10 @@ public final class ClusterProcess {
         try (var cluster = StandaloneCluster.start(options, pki)) {
             adminClients = () -> cluster.openClient(pki.kubeconfig("kubeconfig"), "kaptan");
             stop.extendTimeout(cluster.stopTime());
+            if (options.etcd() == null) {
+                new ExistingClusterCheck(new DataDirectoryLayout(options.dataDirectory()))
+                        .recordStoreCreated();
+            }
             recordPeersExpected();
             stop.runUntilStopped(() -> {
                 engine.await();
@@ -214,7 +220,7 @@ public final class ClusterProcess {
             ClusterPki pki, ControlRequestQueue requests, StandaloneCluster cluster)
             throws InterruptedException {
         while (!renewCertificates(pki, cluster)) {
-            var request = requests.await(CERTIFICATE_CHECK_INTERVAL);
+            var request = awaitRequest(requests);
             if (request == null) {
                 continue;
             }
@@ -228,6 +234,28 @@ public final class ClusterProcess {
             }
         }
         return new RestartReason.CertificatesRenewed();
+    }
+
+    /**
+     * Refills the disk reserve while it waits. Returns null if the certificates are due for a
+     * check.
+     */
+    private ControlRequestQueue.@Nullable Request awaitRequest(ControlRequestQueue requests)
+            throws InterruptedException {
+        for (long i = CERTIFICATE_CHECK_INTERVAL.dividedBy(RESERVE_REFILL_INTERVAL); i > 0; i--) {
+            try {
+                if (options.etcd() == null) {
+                    new DiskReserve(options.dataDirectory()).refill();
+                }
+            } catch (IOException e) {
+                LOG.debug("Failed to reserve disk space: {}", FileErrors.message(e));
+            }
+            var request = requests.await(RESERVE_REFILL_INTERVAL);
+            if (request != null) {
+                return request;
+            }
+        }
+        return null;
     }
 
     private @Nullable RestartReason handle(
@@ -251,7 +279,8 @@ public final class ClusterProcess {
             return new RestartReason.LoadSnapshot(request, cluster.revision());
         }
         try (var store = StoreClient.of(options.store(pki))) {
-            request.succeed(snapshots().save(request.name(), store));
+            request.succeed(
+                    snapshots().save(request.name(), store, request.action().equals("save")));
             return null;
         }
     }
@@ -259,6 +288,9 @@ public final class ClusterProcess {
     /** Renews certificates that expire within a month, and returns whether any were renewed. */
     private boolean renewCertificates(ClusterPki pki, StandaloneCluster cluster) {
         try {
+            new ClusterRootKeys(options.dataDirectory())
+                    .expiryWarnings(Instant.now())
+                    .forEach(LOG::warn);
             if (pki.isCurrent(subjects())) {
                 return false;
             }
@@ -296,9 +328,14 @@ public final class ClusterProcess {
         }
     }
 
-    /** Completes any interrupted restore, and creates missing or outdated certificates. */
+    /**
+     * Recovers from any interrupted restore or snapshot, and creates missing or outdated
+     * certificates.
+     */
     private ClusterPki prepare(DataDirectory directory) throws IOException {
-        new AtomicDirectoryReplacer(directory.path(), DataDirectoryLayout.STORES).finish();
+        var volumes = new VolumeData(directory.path());
+        volumes.replacer().finish();
+        volumes.resumePods();
         var pki = certificates(directory);
         stop.installShutdownHook();
         return pki;

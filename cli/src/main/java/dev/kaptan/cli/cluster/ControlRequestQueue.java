@@ -23,8 +23,8 @@ final class ControlRequestQueue implements AutoCloseable {
     /**
      * A request whose client is waiting for the response.
      *
-     * @param action {@code save} or {@code load} for a snapshot, or {@code open} to let other
-     *     control plane nodes join
+     * @param action {@code save}, {@code save-objects} or {@code load} for a snapshot, or {@code
+     *     open} to let other control plane nodes join
      * @param name the name of the snapshot; empty for {@code open}
      */
     record Request(String action, String name, CompletableFuture<String> response) {
@@ -58,7 +58,7 @@ final class ControlRequestQueue implements AutoCloseable {
 
     private static List<String> submit(BlockingQueue<Request> queue, List<String> fields)
             throws IOException, InterruptedException {
-        if (!Set.of("save", "load", "open").contains(fields.getFirst())) {
+        if (!Set.of("save", "save-objects", "load", "open").contains(fields.getFirst())) {
             throw new IllegalArgumentException(
                     "the cluster does not support the request " + fields.getFirst());
         }

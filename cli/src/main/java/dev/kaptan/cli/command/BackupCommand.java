@@ -1,7 +1,11 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.config.EtcdOptions;
+import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.store.BackupArchive;
 import dev.kaptan.cli.store.BackupEncryptionKeys;
 import dev.kaptan.cli.store.StoreOptions;
+import dev.kaptan.cli.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.client.StoreClient;
@@ -23,8 +27,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "backup",
         description = {
-            "Back up the store to a file.",
-            "The backup is consistent at one revision and is verified. The cluster keeps running."
+            "Back up the store and the volumes to a file.",
+            "The backup is consistent at one revision and is verified. The cluster keeps running,"
+                    + " but Pods are paused while their volumes are copied."
         },
         footer = {
             "  kaptan backup cluster.backup",
@@ -43,15 +48,52 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Data directory of a stopped member to read instead of a running store")
     private @Nullable Path memberDirectory;
 
+    @Option(names = "--without-volumes", description = "Back up only the store, and pause no Pod")
+    private boolean withoutVolumes;
+
     @Override
-    public Integer call() throws IOException {
-        print(memberDirectory == null ? backUpRunningStore() : backUpMember(memberDirectory));
+    public Integer call() throws IOException, InterruptedException {
+        if (memberDirectory != null) {
+            print(backUpMember(memberDirectory), file);
+        } else if (includesVolumes()) {
+            backUpWithVolumes(store.cluster().directory());
+        } else {
+            print(backUpRunningStore(file), file);
+        }
         return 0;
     }
 
-    private BackupFile.Summary backUpRunningStore() throws IOException {
+    /** The snapshot of an external etcd must stay a file that {@code etcdutl} can restore. */
+    private boolean includesVolumes() throws IOException {
+        return !withoutVolumes
+                && !store.hasEndpoints()
+                && VolumeData.isSupported()
+                && VolumeData.count(store.cluster().directory()) > 0
+                && EtcdOptions.endpoints(new ConfigFile(store.cluster().directory()).read())
+                        == null;
+    }
+
+    private void backUpWithVolumes(Path dataDirectory) throws IOException, InterruptedException {
+        try (var archive = new BackupArchive(dataDirectory)) {
+            var summary = backUpRunningStore(archive.state());
+            new VolumeData(dataDirectory).copyTo(archive.directory());
+            archive.pack(file);
+            print(
+                    new BackupFile.Summary(
+                            new BackupFile(file).verify().bytes(),
+                            summary.kaptanFormat(),
+                            summary.revision(),
+                            summary.keys()),
+                    archive.state());
+            System.out.printf(
+                    "It includes the volumes of this host, unencrypted: %d.%n",
+                    VolumeData.count(archive.directory()));
+        }
+    }
+
+    private BackupFile.Summary backUpRunningStore(Path target) throws IOException {
         try (var client = StoreClient.of(store.endpoints())) {
-            return StoreBackup.take(client, file.toAbsolutePath());
+            return StoreBackup.take(client, target.toAbsolutePath());
         }
     }
 
@@ -65,7 +107,7 @@ public final class BackupCommand implements Callable<Integer> {
                 file.toAbsolutePath());
     }
 
-    private void print(BackupFile.Summary summary) throws IOException {
+    private void print(BackupFile.Summary summary, Path state) throws IOException {
         System.out.println(
                 summary.kaptanFormat()
                         ? "Backup of %d keys at revision %d in %s (%d bytes), verified."
@@ -76,7 +118,7 @@ public final class BackupCommand implements Callable<Integer> {
                                 .formatted(file, summary.bytes()));
         var keys =
                 summary.kaptanFormat()
-                        ? BackupEncryptionKeys.of(new BackupFile(file).read().view())
+                        ? BackupEncryptionKeys.of(new BackupFile(state).read().view())
                         : Set.of();
         if (!keys.isEmpty()) {
             System.out.printf(

@@ -12,6 +12,7 @@ import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.manifests.ManifestReconciler;
 import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.pki.ClusterRootKeys;
 import dev.kaptan.cli.platform.NodeContainerEnvironment;
 import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.cli.publish.PortPublisher;
@@ -25,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** Runs a cluster. When it first becomes ready, saves its options and notifies the supervisor. */
 final class ClusterRunner implements AutoCloseable {
@@ -118,6 +121,7 @@ final class ClusterRunner implements AutoCloseable {
                             readiness.describe(options)
                                     + PodNetworkModePublisher.publish(admin, mode)
                                     + EngineCommand.notice(options.dataDirectory())
+                                    + expiryWarnings(options)
                                     + manifests.describe()
                                     + UiLoginLinkFactory.describe(admin)
                                     + note,
@@ -152,5 +156,12 @@ final class ClusterRunner implements AutoCloseable {
         if (reconciler != null) {
             reconciler.close();
         }
+    }
+
+    private static String expiryWarnings(ClusterOptions options) throws IOException {
+        return new ClusterRootKeys(options.dataDirectory())
+                .expiryWarnings(Instant.now()).stream()
+                        .map("  Warning: %s%n"::formatted)
+                        .collect(Collectors.joining());
     }
 }

@@ -33,6 +33,7 @@ record ContainerCommandForwarder(ParseResult parsed) {
             Set.of(
                     "audit",
                     "backup",
+                    "certificates",
                     "check",
                     "doctor",
                     "down",

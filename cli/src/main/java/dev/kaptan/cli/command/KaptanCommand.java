@@ -64,6 +64,7 @@ public final class KaptanCommand implements Runnable {
                     AuditCommand.class,
                     CheckCommand.class,
                     SecretsCommand.class,
+                    CertificatesCommand.class,
                     EnvtestCommand.class,
                     CompletionCommand.class,
                     VersionCommand.class,

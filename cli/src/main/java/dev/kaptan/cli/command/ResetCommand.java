@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
 import dev.kaptan.cli.cluster.LocalStoreMemberRemover;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
@@ -79,6 +80,7 @@ public final class ResetCommand implements Callable<Integer> {
                 removeContainer(cluster, outerEngine);
             }
             removeFromUserKubeconfig(cluster);
+            SafeTreeRemover.remove(dataDirectory, "snapshots"); // their volumes may be very deep
             var kept = new DataDirectoryLayout(dataDirectory).delete(FileTrees::delete);
             System.out.println(
                     kept.isEmpty()

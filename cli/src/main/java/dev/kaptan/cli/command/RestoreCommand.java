@@ -11,11 +11,17 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.pki.ClusterRootKeys;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
 import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.store.BackupArchive;
 import dev.kaptan.cli.store.BackupEncryptionKeys;
 import dev.kaptan.cli.store.StoreSnapshotRepository;
+import dev.kaptan.cli.volumes.VolumeData;
+import dev.kaptan.cli.volumes.VolumeReconciler;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.state.backup.BackupFile;
+import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 import dev.kaptan.state.restore.RestoredClusterState;
 
@@ -29,6 +35,8 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -41,7 +49,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "restore",
         description = {
-            "Restore the store of a stopped cluster from a backup.",
+            "Restore the store and the volumes of a stopped cluster from a backup.",
             "Resource versions never go backwards."
         },
         footer = "  kaptan down && kaptan restore cluster.backup --force")
@@ -110,28 +118,83 @@ public final class RestoreCommand implements Callable<Integer> {
                         "a restore would create a second cluster; use --alone if this node is the"
                                 + " only one left");
             }
-            var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
-            var membersFile = new StoreTopology(held.path());
-            int members = membersFile.members();
-            long minRevision = currentRevision(held.path());
-            var restored =
-                    restore(held.path(), StoreMember.directories(members), name, minRevision);
-            restoreServiceNetwork(held.path(), ServiceNetwork.read(restored.store().view()::value));
-            membersFile.record(members);
-            var plane = ControlPlaneConfig.read(held.path());
-            if (plane != null) {
-                plane.asSingleMember(name).write(held.path());
+            if (BackupArchive.isArchive(file)) {
+                try (var archive = new BackupArchive(held.path())) {
+                    archive.unpack(file);
+                    restoreCluster(held.path(), archive.state(), archive.directory());
+                }
+            } else {
+                restoreCluster(held.path(), file, snapshotWithVolumes());
             }
-            reportMissingKeys(held.path(), BackupEncryptionKeys.of(restored.store().view()));
         }
     }
 
-    /** Returns the revision of the store being replaced, or 0 if it is missing or unreadable. */
-    private static long currentRevision(Path directory) {
+    /** Returns the snapshot whose state the file is, if that has saved volumes. */
+    private @Nullable Path snapshotWithVolumes() {
+        var parent = file.toAbsolutePath().resolveSibling("");
+        return file.endsWith("state")
+                        && parent.resolveSibling("").endsWith("snapshots")
+                        && VolumeData.isSavedIn(parent)
+                ? parent
+                : null;
+    }
+
+    private void restoreCluster(Path directory, Path state, @Nullable Path savedVolumes)
+            throws IOException, InterruptedException {
+        var name = token == null ? "kaptan-" + UUID.randomUUID() : token;
+        var volumes = new VolumeData(directory);
+        var staged = volumes.replacer();
+        staged.finish();
+        var topology = new StoreTopology(directory);
+        int members = topology.members();
+        var names = new ArrayList<>(StoreMember.directories(members));
+        requireReplaceable(directory, names);
+        var backup = new BackupFile(state).read();
+        long revision = backup.revision();
+        var reconciler = new VolumeReconciler(directory, backup, savedVolumes);
+        var needed = BackupEncryptionKeys.of(backup.view());
+        var restored =
+                stage(
+                        staged,
+                        names,
+                        backup,
+                        name,
+                        new StoreSnapshotRepository(directory).stoppedStoreRevision());
         try {
-            return new StoreSnapshotRepository(directory).stoppedStoreRevision();
-        } catch (IOException | RuntimeException damaged) {
-            return 0;
+            if (savedVolumes != null) {
+                names.addAll(volumes.stage(savedVolumes));
+            }
+            createKeysOfNewDirectory(directory, needed);
+            staged.commit(names);
+        } finally {
+            volumes.replacer().finish();
+        }
+        report(restored, revision);
+        if (savedVolumes != null) {
+            System.out.printf("Restored volumes: %d.%n", VolumeData.count(savedVolumes));
+        }
+        reconciler.reconcile().forEach(System.out::println);
+        restoreServiceNetwork(directory, ServiceNetwork.read(backup.view()::value));
+        topology.record(members);
+        var plane = ControlPlaneConfig.read(directory);
+        if (plane != null) {
+            plane.asSingleMember(name).write(directory);
+        }
+        reportMissingKeys(directory, needed);
+    }
+
+    /** A start creates no keys beside a store. An encryption key that is needed must be copied. */
+    private static void createKeysOfNewDirectory(Path directory, Set<String> needed)
+            throws IOException {
+        if (!Files.exists(new DataDirectoryLayout(directory).caCertificate())) {
+            for (var created :
+                    new ClusterRootKeys(directory).createMissing(Instant.now(), needed.isEmpty())) {
+                if (created.endsWith("pki/ca.key")) {
+                    System.out.println(
+                            "Created new certificate authorities, which reject earlier kubeconfigs."
+                                + " To keep the old ones, copy pki/ from the backed-up cluster.");
+                }
+            }
         }
     }
 
@@ -184,19 +247,24 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " is not empty and contains no store: choose a new or empty"
                             + " --member-dir");
         }
-        Files.createDirectories(parent);
-        restore(parent, List.of(directory.getFileName().toString()), token, 0);
-    }
-
-    /**
-     * Restores the backup into the named member directories.
-     *
-     * @param minRevision the highest revision used so far, which the restored store must not reuse
-     */
-    private RestoredClusterState restore(
-            Path parent, List<String> names, String newToken, long minRevision) throws IOException {
+        if (BackupArchive.isArchive(file)) {
+            throw new IllegalArgumentException(
+                    file
+                            + " includes volumes, which a member cannot take: extract its store"
+                            + " with tar -xf FILE state");
+        }
+        DurableFiles.createDirectories(parent);
+        var names = List.of(directory.getFileName().toString());
         var staged = new AtomicDirectoryReplacer(parent, names);
         staged.finish();
+        requireReplaceable(parent, names);
+        var backup = new BackupFile(file).read();
+        var restored = stage(staged, names, backup, token, 0);
+        staged.commit(names);
+        report(restored, backup.revision());
+    }
+
+    private void requireReplaceable(Path parent, List<String> names) throws IOException {
         for (var name : names) {
             if (!force && !isEmpty(parent.resolve(name))) {
                 throw new IllegalArgumentException(
@@ -207,20 +275,35 @@ public final class RestoreCommand implements Callable<Integer> {
                                 + ".replaced");
             }
         }
-        var backup = new BackupFile(file).read();
+    }
+
+    /**
+     * Stages the backup as the named member directories.
+     *
+     * @param minRevision the highest revision used so far, which the restored store must not reuse
+     */
+    private RestoredClusterState stage(
+            AtomicDirectoryReplacer staged,
+            List<String> names,
+            MvccStore backup,
+            String newToken,
+            long minRevision)
+            throws IOException {
         long revisionBump = bump == 0 ? 0 : Math.max(bump, minRevision + 1 - backup.revision());
         var member = RestoredClusterState.of(backup, revisionBump, newToken);
         for (var name : names) {
             member.write(staged.stage(name));
         }
-        staged.commit(names);
+        return member;
+    }
+
+    private static void report(RestoredClusterState member, long backupRevision) {
         System.out.printf(
                 "Restored %d keys from revision %d; the store continues at revision %d as cluster"
                         + " %s.%n",
                 member.store().view().keyCount(),
-                backup.revision(),
+                backupRevision,
                 member.store().revision(),
-                newToken);
-        return member;
+                member.clusterToken());
     }
 }

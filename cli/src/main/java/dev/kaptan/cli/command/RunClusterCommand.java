@@ -1,5 +1,6 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cli.cluster.ExistingClusterCheck;
 import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.cluster.SurplusNodeRemover;
 import dev.kaptan.cli.config.AdvertiseAddressChecker;
@@ -12,6 +13,7 @@ import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
@@ -56,7 +58,13 @@ public final class RunClusterCommand implements Callable<Integer> {
         }
         ManifestsOptionHandler.requireDirectory(
                 ConfigFlags.specifiedFlags(spec).get(ClusterSetting.MANIFESTS));
+        new DiskReserve(dataDirectory).requireSpaceToStart();
+        var existing = new ExistingClusterCheck(new DataDirectoryLayout(dataDirectory));
+        existing.requireKeysAndMetadata();
         var config = config();
+        if (EtcdOptions.endpoints(config) == null) {
+            existing.requireStore();
+        }
         var mode = podNetwork(config);
         var removal = SurplusNodeRemover.of(options(config));
         try (var start = new ClusterRunner(dataDirectory, config, mode)) {

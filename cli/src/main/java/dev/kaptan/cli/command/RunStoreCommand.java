@@ -1,12 +1,14 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.cluster.ClusterProcess;
+import dev.kaptan.cli.cluster.ExistingClusterCheck;
 import dev.kaptan.cli.config.ClusterOptions;
 import dev.kaptan.cli.config.ConfigFlags;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.StoreTopology;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.supervisor.SupervisorClient;
@@ -41,6 +43,7 @@ final class RunStoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        new ExistingClusterCheck(new DataDirectoryLayout(dataDirectory)).requireKeysAndMetadata();
         var config = ConfigFlags.resolve(spec, dataDirectory, SETTINGS);
         ControlPlaneConfig.requireSingleNode(dataDirectory, "cannot run the store on its own");
         int members = new StoreTopology(dataDirectory).members();

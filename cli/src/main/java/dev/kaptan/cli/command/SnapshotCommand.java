@@ -11,9 +11,11 @@ import dev.kaptan.cli.store.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -25,7 +27,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "snapshot",
         description = {
-            "Save and load named states of a cluster.",
+            "Save and load named states of a cluster: its objects and its volumes.",
             "A snapshot can be loaded any number of times, whether the cluster is running or not."
         },
         footer = {
@@ -57,6 +59,9 @@ public final class SnapshotCommand implements Callable<Integer> {
             description = "Name of the snapshot")
     private String name = "";
 
+    @Option(names = "--without-volumes", description = "Save only the objects, and pause no Pod")
+    private boolean withoutVolumes;
+
     @Mixin private ClusterSelectionOptions selector = new ClusterSelectionOptions();
 
     @Override
@@ -71,7 +76,9 @@ public final class SnapshotCommand implements Callable<Integer> {
                     "specify a name: kaptan snapshot " + action + " NAME");
         }
         DataDirectoryMarker.claimExisting(cluster.directory());
-        cluster.require(cluster.layout().pki());
+        if (!Files.exists(cluster.layout().snapshots())) {
+            cluster.require(cluster.layout().pki());
+        }
         boolean usesStore = action == Action.SAVE || action == Action.LOAD;
         System.out.println(
                 usesStore && !cluster.state().isStopped()
@@ -85,7 +92,8 @@ public final class SnapshotCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "only the store is running: " + cluster.command("down") + " stops it");
         }
-        return cluster.request(action.toString(), name);
+        return cluster.request(
+                action == Action.SAVE && withoutVolumes ? "save-objects" : action.toString(), name);
     }
 
     private String onDisk(Path directory) throws IOException {
@@ -94,7 +102,7 @@ public final class SnapshotCommand implements Callable<Integer> {
             return switch (action) {
                 case LIST -> snapshots.list();
                 case DELETE -> snapshots.delete(name);
-                case SAVE -> snapshots.save(name);
+                case SAVE -> snapshots.save(name, !withoutVolumes);
                 case LOAD -> load(directory, snapshots);
             };
         }
@@ -103,7 +111,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     private String load(Path directory, StoreSnapshotRepository snapshots) throws IOException {
         ControlPlaneConfig.requireSingleNode(directory, "cannot load a snapshot");
         try (var _ = DataDirectory.open(directory)) {
-            return snapshots.load(name, snapshots.stoppedStoreRevision());
+            return snapshots.load(name);
         }
     }
 }

@@ -40,9 +40,14 @@ public record StoreTopology(Path dataDirectory) {
         return Objects.requireNonNullElse(ClusterMetadata.read(dataDirectory).storeBasePort(), 0);
     }
 
-    /** Returns the member count, or 1 if there is no store yet. */
-    public int members() {
-        return Math.max(1, recorded());
+    /** Returns the member count, even if its record is lost, or 1 if there is no store yet. */
+    public int members() throws IOException {
+        var members = ClusterMetadata.read(dataDirectory).storeMembers();
+        return Math.max(
+                1,
+                members == null
+                        ? new DataDirectoryLayout(dataDirectory).storesWithData()
+                        : members);
     }
 
     /** Returns how long a slow host may take to read or copy the store: one second per MiB. */

@@ -4,7 +4,6 @@ import dev.kaptan.cli.datadir.ClusterConfig;
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.datadir.DurableFiles;
 import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.platform.NodeContainerEnvironment;
@@ -12,6 +11,7 @@ import dev.kaptan.cli.platform.Platform;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink;
 import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
@@ -23,8 +23,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -154,7 +152,7 @@ public final class ContainerCluster implements AutoCloseable {
         if (content == null) {
             Files.delete(file);
         } else {
-            DurableFiles.replace(file, content);
+            DurableFiles.write(file, content);
         }
     }
 
@@ -234,8 +232,7 @@ public final class ContainerCluster implements AutoCloseable {
         try (var _ = Platform.current().createPrivateFiles()) {
             for (int i = 0; i < EXPORTED.size(); i++) {
                 var file = cluster.directory().resolve(EXPORTED.get(i));
-                Files.createDirectories(file.resolveSibling(""));
-                DurableFiles.replace(file, contents[i]);
+                DurableFiles.write(file, contents[i]);
             }
         }
     }
@@ -315,16 +312,9 @@ public final class ContainerCluster implements AutoCloseable {
 
     /** Replaces a file of the host with one of the container, atomically. */
     public void download(String path, Path file) throws IOException, InterruptedException {
-        var partial =
-                Files.createTempFile(file.toAbsolutePath().resolveSibling(""), ".kaptan", ".new");
-        try {
-            try (var out = Files.newOutputStream(partial, StandardOpenOption.SYNC)) {
-                container.shell(InputStream.nullInputStream(), out, "cat \"$1\"", path);
-            }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        DurableFiles.stream(
+                file,
+                out -> container.shell(InputStream.nullInputStream(), out, "cat \"$1\"", path));
     }
 
     /** Removes the container with all data and all published ports. */

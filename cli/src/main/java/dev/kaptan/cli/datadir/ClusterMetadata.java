@@ -2,10 +2,12 @@ package dev.kaptan.cli.datadir;
 
 import dev.kaptan.cli.platform.FileErrors;
 import dev.kaptan.cli.startup.StartupException;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -63,7 +65,12 @@ public record ClusterMetadata(
                             ? EMPTY
                             : new LegacyDataDirectory(dataDirectory).metadata();
             return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : earlier;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new StartupException(
+                    "cannot read %s: %s; restore it, or delete it before a reset or restore"
+                            .formatted(file, FileErrors.message(e)),
+                    e);
+        } catch (IOException e) {
             throw new StartupException(
                     "cannot read %s: %s".formatted(file, FileErrors.message(e)), e);
         }
@@ -80,7 +87,7 @@ public record ClusterMetadata(
         var after = change.apply(before);
         try {
             if (!after.equals(before)) {
-                Files.createDirectories(dataDirectory);
+
                 after.write(dataDirectory);
             }
         } catch (IOException e) {
@@ -109,7 +116,7 @@ public record ClusterMetadata(
         values.put("store-members", storeMembers);
         values.put("store-base-port", storeBasePort);
         values.values().removeIf(Objects::isNull);
-        DurableFiles.replace(dataDirectory.resolve(NAME), HEADER + FlatYaml.render(values));
+        DurableFiles.write(dataDirectory.resolve(NAME), HEADER + FlatYaml.render(values));
     }
 
     public boolean isSimulated() {

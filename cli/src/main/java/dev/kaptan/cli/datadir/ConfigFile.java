@@ -1,5 +1,7 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.service.DurableFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +64,7 @@ public record ConfigFile(Path dataDirectory) {
     public void write(ClusterConfig config) throws IOException {
         var text = render(config);
         if (!Files.exists(path()) || !render(read()).equals(text)) {
-            DurableFiles.replace(path(), text);
+            DurableFiles.write(path(), text);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.datadir;
 
+import dev.kaptan.service.DurableFiles;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +15,6 @@ import java.util.stream.Stream;
 
 /** The layout of a data directory: the path of every entry that Kaptan creates or reads. */
 public record DataDirectoryLayout(Path directory) {
-
-    /** The suffix of the temporary file used to replace a file atomically. */
-    static final String TEMP_SUFFIX = ".new";
 
     /**
      * The entries allowed in a new data directory: an administrator's configuration files and
@@ -51,14 +50,44 @@ public record DataDirectoryLayout(Path directory) {
                     ClusterMetadata.NAME,
                     "network.conf",
                     "restore-committed",
-                    "scheduler.conf");
+                    "scheduler.conf",
+                    "store-created");
 
     private static final List<String> DIRECTORIES =
-            List.of("engine", "nodes", "snapshots", "logs", "run", "pki");
+            List.of("reserve", "engine", "nodes", "snapshots", "logs", "run", "pki");
 
     /** Returns the path of the saved options, {@code config.yaml}. */
     public Path config() {
         return directory.resolve(ConfigFile.NAME);
+    }
+
+    /** Returns the path of the {@link ClusterMetadata}. */
+    public Path metadata() {
+        return directory.resolve(ClusterMetadata.NAME);
+    }
+
+    /** Returns the file that records that the built-in store has started at least once. */
+    public Path storeCreated() {
+        return directory.resolve("store-created");
+    }
+
+    /** Returns the directory of the {@link DiskReserve}. */
+    Path reserve() {
+        return directory.resolve("reserve");
+    }
+
+    /** Returns the number of store members that have data. */
+    public int storesWithData() throws IOException {
+        int count = 0;
+        for (var store : STORES) {
+            count += children(directory.resolve(store)).isEmpty() ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** Returns whether a store exists, or will once an interrupted restore is completed. */
+    public boolean hasStore() throws IOException {
+        return storesWithData() > 0 || Files.exists(directory.resolve("restore-committed"));
     }
 
     /** Returns the file that marks the directory as Kaptan's. */
@@ -281,7 +310,6 @@ public record DataDirectoryLayout(Path directory) {
     public List<String> delete(DirectoryRemover remover) throws IOException {
         for (var name : files()) {
             deleteFile(name);
-            deleteFile(name + TEMP_SUFFIX);
         }
         for (var name : directories()) {
             remover.delete(directory.resolve(name));
@@ -293,7 +321,7 @@ public record DataDirectoryLayout(Path directory) {
                                         && !name.equals("lost+found"))
                         .toList();
         if (kept.isEmpty()) {
-            Files.deleteIfExists(directory.resolve(DataDirectoryMarker.MARKER));
+            DurableFiles.delete(marker());
             if (!Files.isSymbolicLink(directory)) {
                 var _ = directory.toFile().delete(); // a mount point cannot be deleted
             }
@@ -303,7 +331,7 @@ public record DataDirectoryLayout(Path directory) {
 
     private void deleteFile(String name) throws IOException {
         if (!Files.isDirectory(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-            Files.deleteIfExists(directory.resolve(name));
+            DurableFiles.delete(directory.resolve(name));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.datadir;
 
 import dev.kaptan.cli.platform.FileErrors;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public final class DataDirectoryMarker {
         if (Files.isRegularFile(directory)) {
             throw new NotDirectoryException(directory.toString());
         }
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         if (!isMarked(directory)) {
             var legacy = new LegacyDataDirectory(directory);
             if (legacy.isRecognized()) {
@@ -88,7 +89,7 @@ public final class DataDirectoryMarker {
      */
     public static void requireSupported(Path directory) throws IOException {
         var version = version(directory);
-        // Accept an empty version, which means that writing the marker file was interrupted.
+        // Accept an empty version, which earlier builds left if they were interrupted.
         if (!List.of("", FIRST_VERSION, VERSION).contains(version)) {
             throw new IllegalArgumentException(
                     ("the data directory %s has format %s, and this build supports format %s: use"
@@ -117,6 +118,7 @@ public final class DataDirectoryMarker {
                 DataDirectoryLayout.children(directory).stream()
                         .filter(name ->
                                 !DataDirectoryLayout.ALLOWED_BEFORE_FIRST_START.contains(name))
+                        .filter(name -> !DurableFiles.isTemporary(name, MARKER))
                         .toList();
         if (!others.isEmpty()) {
             throw new IllegalArgumentException(
@@ -127,6 +129,6 @@ public final class DataDirectoryMarker {
     }
 
     static void mark(Path directory, String version) throws IOException {
-        DurableFiles.writeSynced(directory.resolve(MARKER), version + "\n");
+        DurableFiles.write(directory.resolve(MARKER), version + "\n");
     }
 }

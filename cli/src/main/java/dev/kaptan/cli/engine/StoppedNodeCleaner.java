@@ -80,7 +80,8 @@ public record StoppedNodeCleaner(Path dataDirectory, String node) {
         return Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods")));
     }
 
-    private void remove(NodeEngine engine, Set<String> pods) {
+    /** Like {@link #removeFrom(NodeEngine)}, for some of the node's Pods. */
+    public void remove(NodeEngine engine, Set<String> pods) {
         try (var runtime = engine.connect(directory())) {
             if (runtime != null) {
                 removeAll(runtime, pods);

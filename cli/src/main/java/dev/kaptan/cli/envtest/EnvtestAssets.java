@@ -5,13 +5,12 @@ import dev.kaptan.cli.install.Installation;
 import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.platform.ShellQuoting;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +57,10 @@ public record EnvtestAssets(Installation installation, KubernetesRelease release
             requireOwn(folder.resolve(name));
         }
         for (var script : scripts.entrySet()) {
-            var scratch = Files.createTempFile(folder, script.getKey(), ".new");
-            Files.setPosixFilePermissions(
-                    Files.writeString(scratch, script.getValue()),
-                    PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.move(scratch, folder.resolve(script.getKey()), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(
+                    folder.resolve(script.getKey()),
+                    script.getValue(),
+                    DurableFiles.Mode.EXECUTABLE);
         }
         return folder;
     }

@@ -1,12 +1,12 @@
 package dev.kaptan.cli.install;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,12 +119,12 @@ public record AotCache(Installation installation) {
                         .start()
                         .waitFor();
         if (code == 0 && Files.exists(partial)) {
-            Files.move(partial, file(), StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.publish(partial, file());
             return;
         }
         Files.deleteIfExists(partial);
         if (!INTERRUPTED.contains(code)) {
-            Files.writeString(failureMarker(), "");
+            DurableFiles.write(failureMarker(), "");
             progress.accept(
                     "  The cache was not created (see "
                             + log

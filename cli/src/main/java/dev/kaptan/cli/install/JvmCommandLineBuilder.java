@@ -21,9 +21,14 @@ public record JvmCommandLineBuilder(Installation installation) {
     /** The main class of the supervisor process. */
     public static final String SUPERVISOR_CLASS = "dev.kaptan.cli.supervisor.SupervisorMain";
 
-    /** Prefixes of the few jars that the supervisor needs to read {@code config.yaml}. */
+    /** Prefixes of the few jars that the supervisor needs to use the data directory. */
     private static final List<String> SUPERVISOR_JARS =
-            List.of("kaptan-cli", "kaptan-api-model", "kaptan-helpers", "snakeyaml-engine-");
+            List.of(
+                    "kaptan-cli",
+                    "kaptan-api-model",
+                    "kaptan-helpers",
+                    "kaptan-support",
+                    "snakeyaml-engine-");
 
     private static final List<String> OPTIONS =
             List.of(

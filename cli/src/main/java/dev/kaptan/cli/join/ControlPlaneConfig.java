@@ -1,6 +1,6 @@
 package dev.kaptan.cli.join;
 
-import dev.kaptan.cli.datadir.DurableFiles;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,7 @@ public record ControlPlaneConfig(
         lines += node == null ? "" : "node=%s\n".formatted(node);
         lines += others.isEmpty() ? "" : "others=%s\n".formatted(text(others));
         lines += joining ? "joining=yes\n" : "";
-        DurableFiles.replace(dataDirectory.resolve(FILE), lines);
+        DurableFiles.write(dataDirectory.resolve(FILE), lines);
     }
 
     /** Returns a copy that records that this node's member has joined the store. */

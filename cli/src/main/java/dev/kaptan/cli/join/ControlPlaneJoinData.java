@@ -1,6 +1,7 @@
 package dev.kaptan.cli.join;
 
 import dev.kaptan.cli.pki.ControlPlaneKeys;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +23,10 @@ public record ControlPlaneJoinData(
      */
     public void save(Path dataDirectory) throws IOException {
         var mark = dataDirectory.resolve(IN_PROGRESS_MARKER);
-        Files.writeString(mark, "");
+        DurableFiles.write(mark, "");
         keys.write(dataDirectory);
         plane.write(dataDirectory);
-        Files.delete(mark);
+        DurableFiles.delete(mark);
     }
 
     /**

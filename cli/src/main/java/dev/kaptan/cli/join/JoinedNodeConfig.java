@@ -1,6 +1,6 @@
 package dev.kaptan.cli.join;
 
-import dev.kaptan.cli.datadir.DurableFiles;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ public record JoinedNodeConfig(
 
     /** Writes the file atomically. */
     void write(Path dataDirectory) throws IOException {
-        DurableFiles.replace(
+        DurableFiles.write(
                 dataDirectory.resolve(FILE),
                 "server=%s\nnode=%s\naddress=%s\npods=%s\nservices=%s\n"
                         .formatted(server, node, address, podRange, serviceRange));

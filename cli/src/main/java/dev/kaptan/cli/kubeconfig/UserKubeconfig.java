@@ -1,6 +1,7 @@
 package dev.kaptan.cli.kubeconfig;
 
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.service.DurableFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -154,15 +154,10 @@ public record UserKubeconfig(Path file) {
             var target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
             var config = Files.exists(target) ? read(target) : new LinkedHashMap<String, Object>();
             var result = change.apply(config);
-            var scratch = Files.createTempFile(target.getParent(), ".kubeconfig", ".new");
-            Files.writeString(scratch, yaml().dump(config));
-            if (Files.exists(target)) {
-                Files.setOwner(scratch, Files.getOwner(target)); // for sudo
-            }
-            Files.move(scratch, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.writeKeepingOwner(target, yaml().dump(config));
             return result;
         } finally {
-            Files.delete(lock);
+            DurableFiles.delete(lock); // a lock that returned after a crash would block kubectl
         }
     }
 

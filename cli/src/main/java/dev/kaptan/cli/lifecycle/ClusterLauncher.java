@@ -1,5 +1,6 @@
 package dev.kaptan.cli.lifecycle;
 
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.install.AotCache;
 import dev.kaptan.cli.install.JvmCommandLineBuilder;
 import dev.kaptan.cli.startup.InterruptNotice;
@@ -83,6 +84,9 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
      * release creates it after the first start instead.
      */
     public void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
+        if (!cluster.isJoinedNode() && cluster.exists()) {
+            new DiskReserve(cluster.directory()).requireSpaceToStart();
+        }
         new ClusterPauser(cluster).resumeIfPaused();
         if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
             new AotCache(cluster.installation()).create(out::println);

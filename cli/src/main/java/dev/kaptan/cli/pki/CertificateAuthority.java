@@ -23,12 +23,6 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
     /** A certificate with its private key. */
     record IssuedCertificate(X509Certificate certificate, PrivateKey key) {}
 
-    static CertificateAuthority create(String commonName, Instant now) {
-        var pair = newKeyPair(KeyType.EC);
-        return new CertificateAuthority(
-                X509Certificates.selfSigned(commonName, pair, now), pair.getPrivate());
-    }
-
     IssuedCertificate issue(CertificateProfile profile, Instant now) {
         var pair = newKeyPair(profile.keyType());
         return new IssuedCertificate(
@@ -48,7 +42,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** Generates the key pair that signs service account tokens; it has no certificate. */
+    /** Generates the key pair of a CA, or the one that signs service account tokens. */
     static KeyPair signingKey() {
         return newKeyPair(KeyType.EC);
     }

@@ -2,6 +2,7 @@ package dev.kaptan.cli.pki;
 
 import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,14 +10,16 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The certificates of one cluster in a directory, named as <a
  * href="https://kubernetes.io/docs/setup/best-practices/certificates/">kubeadm names them</a>.
  *
- * <p>CAs and the service account key are never replaced. Other certificates are replaced a month
- * before they expire, or when their required addresses change.
+ * <p>The {@link ClusterRootKeys} are never replaced. Other certificates are replaced a month before
+ * they expire, or when their required addresses change.
  */
 public final class ClusterPki {
 
@@ -25,28 +28,39 @@ public final class ClusterPki {
 
     private final Path directory;
     private final Clock clock;
+    private final ClusterRootKeys roots;
 
     public ClusterPki(Path directory, Clock clock) {
         this.directory = directory;
         this.clock = clock;
+        this.roots = new ClusterRootKeys(directory);
     }
 
     /**
      * Creates the missing or outdated files.
      *
-     * @throws IOException naming the file, if the directory is not writable or a file is corrupt
+     * @throws IOException naming the file, if the directory is not writable, a file is corrupt or a
+     *     root key of an existing cluster is missing
      */
     public void ensure(CertificateSubjects subjects) throws IOException {
+        // Certificates are issued only once all root keys are on disk.
+        if (Files.exists(file("apiserver.crt")) || Files.exists(kubeconfig("kubeconfig"))) {
+            roots.requireComplete();
+        } else {
+            roots.initialize(clock.instant());
+        }
+        var files = new LinkedHashMap<Path, String>();
         for (var leaf : leaves(subjects)) {
             if (!isCurrent(leaf)) {
-                write(leaf.name(), leaf.issuer().issue(leaf.profile(), clock.instant()));
+                var issued = leaf.issuer().issue(leaf.profile(), clock.instant());
+                files.put(file(leaf.name() + ".key"), PemEncoder.of(issued.key()));
+                files.put(file(leaf.name() + ".crt"), PemEncoder.of(issued.certificate()));
             }
         }
-        signingKey();
-        new EncryptionKeyFile(encryptionKeys()).ensure(clock.instant());
         for (var client : subjects.clients()) {
-            kubeconfig(client);
+            addKubeconfig(client, files);
         }
+        DurableFiles.writeAll(files);
     }
 
     /**
@@ -67,9 +81,9 @@ public final class ClusterPki {
             CertificateAuthority issuer, String name, CertificateProfile profile) {}
 
     private List<LeafCertificate> leaves(CertificateSubjects subjects) throws IOException {
-        var cluster = authority(CLUSTER, "kubernetes");
-        var etcd = authority("etcd/ca", "etcd-ca");
-        var frontProxy = authority("front-proxy-ca", "front-proxy-ca");
+        var cluster = roots.read(ClusterRootKeys.Authority.CLUSTER);
+        var etcd = roots.read(ClusterRootKeys.Authority.ETCD);
+        var frontProxy = roots.read(ClusterRootKeys.Authority.FRONT_PROXY);
         var all = new ArrayList<LeafCertificate>();
         all.add(new LeafCertificate(cluster, "apiserver", subjects.apiServer()));
         all.add(
@@ -102,7 +116,7 @@ public final class ClusterPki {
      * Returns the path of the {@code EncryptionConfiguration} that encrypts Secrets in the store.
      */
     public Path encryptionKeys() {
-        return file("encryption.yaml");
+        return file(ClusterRootKeys.ENCRYPTION);
     }
 
     public Path file(String name) {
@@ -113,32 +127,10 @@ public final class ClusterPki {
         return directory.resolve(name);
     }
 
-    private CertificateAuthority authority(String name, String commonName) throws IOException {
-        var certificate = file(name + ".crt");
-        var key = file(name + ".key");
-        if (Files.exists(certificate) && Files.exists(key)) {
-            return new CertificateAuthority(
-                    PemFiles.readCertificate(certificate), PemFiles.readKey(key));
-        }
-        if (Files.exists(certificate) || Files.exists(key)) {
-            throw new IOException(
-                    "of "
-                            + certificate
-                            + " and "
-                            + key
-                            + " one is missing: restore it, or remove both to create a new CA");
-        }
-        var created = CertificateAuthority.create(commonName, clock.instant());
-        write(
-                name,
-                new CertificateAuthority.IssuedCertificate(created.certificate(), created.key()));
-        return created;
-    }
-
     private boolean isCurrent(LeafCertificate leaf) throws IOException {
         var certificate = file(leaf.name() + ".crt");
-        return Files.exists(certificate)
-                && Files.exists(file(leaf.name() + ".key"))
+        return certificate.toFile().length() > 0
+                && file(leaf.name() + ".key").toFile().length() > 0
                 && CertificateCheck.isUsable(
                         PemFiles.readCertificate(certificate),
                         leaf.issuer(),
@@ -146,22 +138,13 @@ public final class ClusterPki {
                         clock.instant().plus(RENEW_BEFORE));
     }
 
-    private void write(String name, CertificateAuthority.IssuedCertificate issued)
+    private static String content(Path file, Map<Path, String> unwritten) throws IOException {
+        var text = unwritten.get(file);
+        return text == null ? Files.readString(file) : text;
+    }
+
+    private void addKubeconfig(CertificateSubjects.Client client, Map<Path, String> files)
             throws IOException {
-        PemFiles.write(file(name + ".key"), PemEncoder.of(issued.key()));
-        PemFiles.write(file(name + ".crt"), PemEncoder.of(issued.certificate()));
-    }
-
-    private void signingKey() throws IOException {
-        if (Files.exists(file("sa.key")) && Files.exists(file("sa.pub"))) {
-            return;
-        }
-        var pair = CertificateAuthority.signingKey();
-        PemFiles.write(file("sa.key"), PemEncoder.of(pair.getPrivate()));
-        PemFiles.write(file("sa.pub"), PemEncoder.of(pair.getPublic()));
-    }
-
-    private void kubeconfig(CertificateSubjects.Client client) throws IOException {
         var target = kubeconfig(client.file());
         var name = name(client);
         // Include the cluster's name, so that the kubeconfigs of several clusters can be merged.
@@ -172,11 +155,11 @@ public final class ClusterPki {
                                 client.server(),
                                 PemEncoder.of(PemFiles.readCertificate(file(CLUSTER + ".crt"))),
                                 named == null ? client.profile().commonName() : "kaptan-" + named,
-                                Files.readString(file(name + ".crt")),
-                                Files.readString(file(name + ".key")))
+                                content(file(name + ".crt"), files),
+                                content(file(name + ".key"), files))
                         .render();
         if (!Files.exists(target) || !Files.readString(target).equals(text)) {
-            PemFiles.write(target, text);
+            files.put(target, text);
         }
     }
 }

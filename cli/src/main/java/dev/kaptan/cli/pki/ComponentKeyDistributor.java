@@ -1,5 +1,7 @@
 package dev.kaptan.cli.pki;
 
+import dev.kaptan.service.DurableFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,14 +51,16 @@ final class ComponentKeyDistributor {
      * subdirectory per node.
      */
     void distribute(Path directory, List<String> nodes) throws IOException {
+        var copies = new LinkedHashMap<Path, String>();
         for (var service : files(nodes).entrySet()) {
             for (var file : service.getValue()) {
                 var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
-                PemFiles.write(
+                copies.put(
                         directory.resolve(service.getKey()).resolve(name),
                         Files.readString(pki.file(file)));
             }
         }
+        DurableFiles.writeAll(copies);
     }
 
     /** Returns the files that each service needs, as paths relative to {@code pki}. */

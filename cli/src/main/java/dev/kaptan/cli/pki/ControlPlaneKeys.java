@@ -1,5 +1,7 @@
 package dev.kaptan.cli.pki;
 
+import dev.kaptan.service.DurableFiles;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +28,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public record ControlPlaneKeys(Map<String, String> files) {
 
-    private static final List<String> NAMES =
+    static final List<String> NAMES =
             List.of(
                     "ca.crt",
                     "ca.key",
@@ -58,7 +60,7 @@ public record ControlPlaneKeys(Map<String, String> files) {
 
     public void write(Path dataDirectory) throws IOException {
         for (var name : NAMES) {
-            PemFiles.write(
+            DurableFiles.write(
                     dataDirectory.resolve("pki").resolve(name),
                     files.getOrDefault(
                             name, "")); // always present, because decryption has checked it

@@ -1,11 +1,10 @@
 package dev.kaptan.cli.pki;
 
-import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.service.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -14,13 +13,6 @@ import java.util.function.UnaryOperator;
  * durable, so no object is encrypted with a key that is not on disk yet.
  */
 public record EncryptionKeyFile(Path path) {
-
-    /** Creates the file with an initial key if it does not exist. */
-    void ensure(Instant now) throws IOException {
-        if (!Files.exists(path)) {
-            PemFiles.writeDurably(path, EncryptionConfigEditor.initialConfig(now));
-        }
-    }
 
     public String text() throws IOException {
         return Files.readString(path);
@@ -33,9 +25,9 @@ public record EncryptionKeyFile(Path path) {
      */
     public void change(UnaryOperator<String> change, List<Path> copies) throws IOException {
         String changed = change.apply(text());
-        PemFiles.writeDurably(path.toAbsolutePath(), changed);
+        DurableFiles.write(path, changed);
         for (Path copy : copies) {
-            PemFiles.writeDurably(copy.toAbsolutePath(), changed);
+            DurableFiles.write(copy, changed);
         }
     }
 }

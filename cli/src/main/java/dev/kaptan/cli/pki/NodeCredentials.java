@@ -1,6 +1,7 @@
 package dev.kaptan.cli.pki;
 
 import dev.kaptan.cli.pki.CertificateProfile.KeyType;
+import dev.kaptan.service.DurableFiles;
 
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 
 /**
  * The keys and certificates of a joined node. Keys are generated locally and never leave the host;
@@ -72,7 +74,7 @@ public record NodeCredentials(Path directory, String node) {
     }
 
     public void writeCa(String pem) throws IOException {
-        PemFiles.write(ca(), pem);
+        DurableFiles.write(ca(), pem);
     }
 
     /** Returns whether the certificate exists and is valid for at least another month. */
@@ -131,9 +133,12 @@ public record NodeCredentials(Path directory, String node) {
      */
     public void save(PendingCertificate pendingCertificate, String certificate, String server)
             throws IOException {
-        var key = PemEncoder.of(pendingCertificate.keys().getPrivate());
-        PemFiles.write(key(pendingCertificate.certificateUsage()), key);
-        PemFiles.write(certificate(pendingCertificate.certificateUsage()), certificate);
+        var files = new LinkedHashMap<Path, String>();
+        files.put(
+                key(pendingCertificate.certificateUsage()),
+                PemEncoder.of(pendingCertificate.keys().getPrivate()));
+        files.put(certificate(pendingCertificate.certificateUsage()), certificate);
+        DurableFiles.writeAll(files);
         if (pendingCertificate.certificateUsage() == CertificateUsage.CLIENT) {
             writeKubeconfig(server);
         }
@@ -154,6 +159,6 @@ public record NodeCredentials(Path directory, String node) {
                                 Files.readString(certificate(CertificateUsage.CLIENT)),
                                 Files.readString(key(CertificateUsage.CLIENT)))
                         .render();
-        PemFiles.write(kubeconfig(), text);
+        DurableFiles.write(kubeconfig(), text);
     }
 }

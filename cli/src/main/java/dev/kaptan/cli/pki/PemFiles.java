@@ -1,26 +1,21 @@
 package dev.kaptan.cli.pki;
 
-import dev.kaptan.state.codec.Fsync;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import java.util.Set;
 
-/** Reads and writes PEM files (RFC 7468). Files are written atomically with mode 0600. */
+/** Reads and encodes PEM files (RFC 7468). */
 final class PemFiles {
 
     private static final Base64.Encoder LINES =
@@ -59,39 +54,13 @@ final class PemFiles {
         }
     }
 
-    static void write(Path file, String text) throws IOException {
-        write(file, text, false);
-    }
-
-    /** Writes the file, and syncs it and its directory to disk. */
-    static void writeDurably(Path file, String text) throws IOException {
-        write(file, text, true);
-        Fsync.sync(file.resolveSibling("."));
-    }
-
-    private static void write(Path file, String text, boolean synced) throws IOException {
-        Files.createDirectories(file.getParent());
-        var scratch =
-                Files.createTempFile(
-                        file.getParent(),
-                        file.getFileName().toString(),
-                        ".new",
-                        PosixFilePermissions.asFileAttribute(
-                                Set.copyOf(PosixFilePermissions.fromString("rw-------"))));
+    /** Reads a private key and computes its public key. */
+    static KeyPair readKeyPair(Path file) throws IOException {
+        var key = readKey(file);
         try {
-            Files.writeString(scratch, text, StandardOpenOption.WRITE);
-            if (synced) {
-                Fsync.sync(scratch);
-            }
-            Files.move(
-                    scratch,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(scratch, file, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(scratch);
+            return new KeyPair(X509Certificates.publicKeyOf((ECPrivateKey) key), key);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " contains no P-256 key", e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.cli.pki;
 
+import dev.kaptan.service.DurableFiles;
+
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,7 +40,7 @@ final class PkiSecretStore {
             return;
         }
         for (var file : kept.getData().entrySet()) {
-            PemFiles.write(
+            DurableFiles.write(
                     directory.resolve(file.getKey().replace(SEPARATOR, "/")),
                     new String(
                             Base64.getDecoder().decode(file.getValue()), StandardCharsets.UTF_8));

@@ -12,6 +12,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -22,10 +23,16 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,6 +54,19 @@ final class X509Certificates {
 
     static X509Certificate selfSigned(String commonName, KeyPair pair, Instant now) {
         var subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, commonName).build();
+        return selfSigned(subject, pair, now);
+    }
+
+    /** Returns a new certificate for a self-signed CA's name and key. */
+    static X509Certificate renewed(CertificateAuthority authority, Instant now) {
+        var old = authority.certificate();
+        return selfSigned(
+                X500Name.getInstance(old.getSubjectX500Principal().getEncoded()),
+                new KeyPair(old.getPublicKey(), authority.key()),
+                now);
+    }
+
+    private static X509Certificate selfSigned(X500Name subject, KeyPair pair, Instant now) {
         try {
             var extensions = new JcaX509ExtensionUtils();
             var builder =
@@ -65,7 +85,7 @@ final class X509Certificates {
                                     extensions.createSubjectKeyIdentifier(pair.getPublic()));
             return sign(builder, pair.getPrivate());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException("cannot create the CA " + commonName, e);
+            throw new IllegalStateException("cannot create the CA " + subject, e);
         }
     }
 
@@ -140,5 +160,19 @@ final class X509Certificates {
         profile.dnsNames().forEach(name -> names.add(new GeneralName(GeneralName.dNSName, name)));
         profile.addresses().forEach(ip -> names.add(new GeneralName(GeneralName.iPAddress, ip)));
         return names.toArray(GeneralName[]::new);
+    }
+
+    /** Computes the public key of a P-256 private key. */
+    static PublicKey publicKeyOf(ECPrivateKey key) throws GeneralSecurityException {
+        var curve = ECNamedCurveTable.getByName("secp256r1");
+        if (!curve.getN().equals(key.getParams().getOrder())) {
+            throw new InvalidKeyException("the curve is not P-256");
+        }
+        var point = curve.getG().multiply(key.getS()).normalize();
+        var w =
+                new ECPoint(
+                        point.getAffineXCoord().toBigInteger(),
+                        point.getAffineYCoord().toBigInteger());
+        return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(w, key.getParams()));
     }
 }

@@ -1,11 +1,12 @@
 package dev.kaptan.cli.platform;
 
+import dev.kaptan.service.DurableFiles;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,8 +66,7 @@ record SystemdService(
                             .formatted(unit.getFileName(), other));
         }
         writeEnvironment(spec);
-        Files.createDirectories(unit.getParent());
-        Files.writeString(unit, render(spec));
+        DurableFiles.write(unit, render(spec), DurableFiles.Mode.READABLE);
         if (!run("daemon-reload") || !run("enable", "-q", unit.getFileName().toString())) {
             throw new IOException("systemd rejected " + unit);
         }
@@ -81,21 +81,16 @@ record SystemdService(
 
     /** Writes the environment to a private file, because every user can read the unit. */
     private static void writeEnvironment(Spec spec) throws IOException {
-        var file = spec.environmentFile();
-        Files.deleteIfExists(file);
-        Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(
-                file,
+        DurableFiles.write(
+                spec.environmentFile(),
                 spec.environment().entrySet().stream()
                         .map(variable ->
                                 variable.getKey()
                                         + "=\""
                                         + variable.getValue().replaceAll("[\"\\\\$`]", "\\\\$0")
-                                        + "\"")
+                                        + "\"\n")
                         .sorted()
-                        .toList());
+                        .collect(Collectors.joining()));
     }
 
     private String render(Spec spec) {

@@ -4,7 +4,9 @@ import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.cluster.ClusterReadiness;
 import dev.kaptan.cli.cluster.ManifestsOptionHandler;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.output.MemberTable;
+import dev.kaptan.cli.pki.ClusterRootKeys;
 import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.cli.supervisor.RestartHistory;
 import dev.kaptan.service.RootCause;
@@ -13,18 +15,24 @@ import dev.kaptan.state.client.StoreStatusReport;
 import dev.kaptan.state.client.StoreStatusReport.MemberReport;
 import dev.kaptan.state.client.StoreUnreachableException;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The status of a running cluster.
  *
  * @param api the API server's URL
  * @param apiState {@code ok}, or why the API server does not respond
+ * @param problems a full disk, and Secrets that cannot be read
+ * @param warnings CAs that expire within a year
  * @param manifests a summary of the applied manifests, followed by any errors
  * @param skipped the objects that components cannot process
  * @param storeProblem why no store member responds; empty if one does
@@ -34,6 +42,8 @@ public record StatusReport(
         String api,
         String apiState,
         List<ClusterReadiness.NodeReport> nodes,
+        List<String> problems,
+        List<String> warnings,
         List<String> manifests,
         List<SkippedObject> skipped,
         List<MemberReport> members,
@@ -57,17 +67,23 @@ public record StatusReport(
             String storeProblem)
             throws IOException {
         var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
+        var warnings = new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now());
+        var problems = new ArrayList<String>();
+        Optional.ofNullable(new DiskReserve(dataDirectory).problem()).ifPresent(problems::add);
 
         try (var client =
                 ApiClientFactory.client(new DataDirectoryLayout(dataDirectory).kubeconfig())) {
             var url = client.getMasterUrl().toString();
             try {
-                var state = client.raw("/readyz");
+                var state = client.raw("/readyz?exclude=disk-space");
                 var nodes = ClusterReadiness.of(client.nodes().list().getItems()).nodes();
+                unreadableSecrets(client).ifPresent(problems::add);
                 return new StatusReport(
                         url,
                         state,
                         nodes,
+                        problems,
+                        warnings,
                         manifests,
                         SkippedObject.of(client),
                         members,
@@ -81,6 +97,8 @@ public record StatusReport(
                         url,
                         state,
                         List.of(),
+                        problems,
+                        warnings,
                         manifests,
                         List.of(),
                         members,
@@ -90,9 +108,24 @@ public record StatusReport(
         }
     }
 
+    /** A list fails if any Secret cannot be decrypted, whatever its limit. */
+    private static Optional<String> unreadableSecrets(KubernetesClient client) {
+        try {
+            client.secrets().inAnyNamespace().list(new ListOptionsBuilder().withLimit(1L).build());
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.of(
+                    "Secrets cannot be listed: "
+                            + (e.getStatus() == null
+                                    ? RootCause.message(e)
+                                    : e.getStatus().getMessage()));
+        }
+    }
+
     /** Returns whether the API server and the store are healthy; nodes are not considered. */
     public boolean healthy() {
         return apiState.equals(OK)
+                && problems.isEmpty()
                 && storeProblem.isEmpty()
                 && new StoreStatusReport(members).healthy();
     }
@@ -101,6 +134,8 @@ public record StatusReport(
         var lines = new ArrayList<String>();
         lines.add("API     " + api + " " + apiState);
         restarts.describe().ifPresent(lines::add);
+        problems.forEach(problem -> lines.add("problem " + problem));
+        warnings.forEach(warning -> lines.add("warning " + warning));
         for (var node : nodes) {
             lines.add(
                     node.ready()

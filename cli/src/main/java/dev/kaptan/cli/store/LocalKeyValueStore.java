@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.gateway.etcd.EtcdErrorMapper;
 import dev.kaptan.gateway.etcd.EtcdLeaseManager;
 import dev.kaptan.gateway.etcd.StoreCallMonitor;
@@ -19,6 +20,8 @@ import dev.kaptan.state.mvcc.TxnComparison;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.time.Clock;
 import java.util.List;
@@ -27,13 +30,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Connects the API server to the store member in its process, through the member's Java port. */
 public final class LocalKeyValueStore implements KeyValueStore {
 
     private static final long START_TIMEOUT_SECONDS = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(LocalKeyValueStore.class);
+    private static final String NODES = "/registry/minions/";
+
+    /** The message of etcd's {@code ErrNoSpace}. */
+    private static final String NO_SPACE = "database space exceeded";
 
     private final CompletableFuture<LocalClient> member;
+    private final DiskReserve reserve;
     private final StoreCallMonitor monitor;
     private final EtcdLeaseManager leases;
     private @Nullable LocalWatchDispatcher watches;
@@ -42,7 +52,11 @@ public final class LocalKeyValueStore implements KeyValueStore {
      * @param member completes when the member has recovered its data; calls wait for that
      */
     public LocalKeyValueStore(
-            CompletableFuture<LocalClient> member, Clock clock, MeterRegistry meters) {
+            CompletableFuture<LocalClient> member,
+            DiskReserve reserve,
+            Clock clock,
+            MeterRegistry meters) {
+        this.reserve = reserve;
         this.member = member;
         this.monitor = new StoreCallMonitor(meters);
         this.leases =
@@ -119,12 +133,47 @@ public final class LocalKeyValueStore implements KeyValueStore {
                         new TxnComparison.Operand.ModRevision(expectedModRevision));
         var txn =
                 new KvOperation.Txn(List.of(unchanged), List.of(change), List.of(range(key, 0, 0)));
-        var done = call(operation, 0, client -> client.write(txn, bytes));
+        var done =
+                withReserve(change, () -> call(operation, 0, client -> client.write(txn, bytes)));
         var result = (CommandResult.Txn) done.result();
         return result.succeeded()
                 ? new WriteOutcome.Done(done.revision())
                 : new WriteOutcome.Conflict(
                         first((CommandResult.Range) result.results().getFirst()));
+    }
+
+    /** Repeats a write that a full disk has rejected, if it may use the reserve. */
+    private <T> T withReserve(KvOperation change, Supplier<T> write) {
+        try {
+            return write.get();
+        } catch (StoreException e) {
+            if (!String.valueOf(e.getMessage()).contains(NO_SPACE)
+                    || !reserve.release(slicesDeniedTo(change))) {
+                throw e;
+            }
+            LOG.warn(
+                    "The disk is full, using a part of the reserve in {}", reserve.dataDirectory());
+            return write.get();
+        }
+    }
+
+    /**
+     * Deletions may use the whole reserve, as may the updates of a terminating object. A Node may
+     * use one slice, to report DiskPressure.
+     */
+    private static int slicesDeniedTo(KvOperation change) {
+        if (!(change instanceof KvOperation.Put put)
+                || new String(put.value(), UTF_8).contains("\"deletionTimestamp\":\"")) {
+            return 0;
+        }
+        return new String(put.key(), UTF_8).startsWith(NODES)
+                ? DiskReserve.SLICES - 1
+                : DiskReserve.SLICES;
+    }
+
+    @Override
+    public String diskFailure() {
+        return reserve.isDiskFull() ? "the store's disk is full" : "";
     }
 
     @Override

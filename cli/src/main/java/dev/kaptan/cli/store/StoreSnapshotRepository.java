@@ -1,5 +1,6 @@
 package dev.kaptan.cli.store;
 
+import dev.kaptan.agent.volume.SafeTreeRemover;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.config.ServiceCidrAllocator;
 import dev.kaptan.cli.config.ServiceNetwork;
@@ -9,27 +10,29 @@ import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.output.TextTable;
 import dev.kaptan.cli.pki.EncryptionKeyFile;
 import dev.kaptan.cli.supervisor.HeapLimitCalculator;
+import dev.kaptan.cli.volumes.VolumeData;
+import dev.kaptan.cli.volumes.VolumeReconciler;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.mvcc.MvccStore;
-import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 import dev.kaptan.state.restore.MemberDataDirectory;
 import dev.kaptan.state.restore.RestoredClusterState;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 /**
- * Named snapshots of a cluster's store, kept in {@code snapshots} in the data directory. Each
- * snapshot includes its encryption keys, so that it can still be loaded after a key rotation.
+ * Named snapshots of a cluster's store and volumes, kept in {@code snapshots} in the data
+ * directory. Each snapshot includes its encryption keys, so that it can still be loaded after a key
+ * rotation.
  */
 public record StoreSnapshotRepository(Path dataDirectory) {
 
@@ -53,7 +56,25 @@ public record StoreSnapshotRepository(Path dataDirectory) {
                     "'%s' is not a valid snapshot name: use letters, digits, '-', '_' and '.'"
                             .formatted(name));
         }
-        return root().resolve(name);
+        var place = root().resolve(name);
+        // A crash between the two renames of a save leaves only the previous snapshot.
+        return Files.notExists(place) && Files.exists(replaced(name)) ? replaced(name) : place;
+    }
+
+    private Path replaced(String name) {
+        return root().resolve("." + name + ".old");
+    }
+
+    private Path unfinished(String name) {
+        return root().resolve("." + name + ".new");
+    }
+
+    private void remove(Path snapshot) throws IOException {
+        if (VolumeData.isSavedIn(snapshot)) {
+            SafeTreeRemover.remove(root(), snapshot.getFileName().toString());
+        } else {
+            FileTrees.delete(snapshot);
+        }
     }
 
     private EncryptionKeyFile keys() {
@@ -66,34 +87,51 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /** Saves a snapshot of a running store, replacing any snapshot of that name. */
-    public String save(String name, StoreClient store) throws IOException {
-        return save(name, file -> StoreBackup.take(store, file));
+    public String save(String name, StoreClient store, boolean withVolumes) throws IOException {
+        return save(name, withVolumes, file -> StoreBackup.take(store, file));
     }
 
     /** Saves a snapshot of a stopped cluster. */
-    public String save(String name) throws IOException {
+    public String save(String name, boolean withVolumes) throws IOException {
         var member = new MemberDataDirectory(dataDirectory.resolve(StoreMember.directory(0)));
-        return save(name, file -> StoreBackup.take(member, file));
+        return save(name, withVolumes, file -> StoreBackup.take(member, file));
     }
 
-    private String save(String name, BackupSource source) throws IOException {
-        var place = directory(name);
-        var unfinished = root().resolve("." + name + ".new");
-        var replaced = root().resolve("." + name + ".old");
-        FileTrees.delete(unfinished);
-        Files.createDirectories(unfinished);
-        var summary = source.take(unfinished.resolve(STATE));
-        // Copy the encryption keys after the backup, so that they include any key added meanwhile.
-        if (Files.exists(keys().path())) {
-            Files.copy(keys().path(), unfinished.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
+    private String save(String name, boolean withVolumes, BackupSource source) throws IOException {
+        var previous = directory(name);
+        var unfinished = unfinished(name);
+        remove(unfinished);
+        try {
+            DurableFiles.createDirectories(unfinished);
+            var summary = source.take(unfinished.resolve(STATE));
+            if (withVolumes && VolumeData.isSupported()) {
+                new VolumeData(dataDirectory).copyTo(unfinished);
+            }
+            // Copy the encryption keys after the backup, so that they include any key added
+            // meanwhile.
+            if (Files.exists(keys().path())) {
+                DurableFiles.write(unfinished.resolve(KEYS), keys().text());
+            }
+            if (Files.exists(previous) && !previous.equals(replaced(name))) {
+                remove(replaced(name));
+                DurableFiles.rename(previous, replaced(name));
+            }
+            DurableFiles.rename(unfinished, root().resolve(name));
+            remove(replaced(name));
+            return "Saved %s: %d keys, %d KiB%s."
+                    .formatted(
+                            name,
+                            summary.keys(),
+                            summary.bytes() / 1024,
+                            describeVolumes(directory(name)));
+        } finally {
+            remove(unfinished);
         }
-        if (Files.exists(place)) {
-            FileTrees.delete(replaced);
-            Files.move(place, replaced, StandardCopyOption.ATOMIC_MOVE);
-        }
-        Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
-        FileTrees.delete(replaced);
-        return "Saved %s: %d keys, %d KiB.".formatted(name, summary.keys(), summary.bytes() / 1024);
+    }
+
+    private static String describeVolumes(Path snapshot) throws IOException {
+        int count = VolumeData.count(snapshot);
+        return count == 0 ? "" : ", and " + count + (count == 1 ? " volume" : " volumes");
     }
 
     /**
@@ -150,26 +188,59 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /**
-     * Replaces the store with a snapshot; the members must be stopped. The previous store is kept
-     * until the next load.
+     * Replaces the store and the volumes with a snapshot; all services must be stopped. The
+     * previous store is kept until the next load.
      *
      * @param revision the previous store's revision; the new store continues above it, so that no
      *     resourceVersion is reused
      */
     public String load(String name, long revision) throws IOException {
         var snapshot = read(name);
-        var staged = new AtomicDirectoryReplacer(dataDirectory, DataDirectoryLayout.STORES);
+        var volumes = new VolumeData(dataDirectory);
+        var staged = volumes.replacer();
         staged.finish();
         restoreKeys(name, snapshot);
+        var saved = VolumeData.isSavedIn(directory(name)) ? directory(name) : null;
+        var reconciler = new VolumeReconciler(dataDirectory, snapshot, saved);
         var revisionBump = Math.max(0, revision - snapshot.revision()) + REVISION_MARGIN;
         var member = RestoredClusterState.of(snapshot, revisionBump, "kaptan-" + UUID.randomUUID());
-        var topology = new StoreTopology(dataDirectory);
-        var directories = StoreMember.directories(topology.members());
-        for (var directory : directories) {
-            member.write(staged.stage(directory));
+        var names =
+                new ArrayList<>(
+                        StoreMember.directories(new StoreTopology(dataDirectory).members()));
+        try {
+            for (var directory : names) {
+                member.write(staged.stage(directory));
+            }
+            if (saved != null) {
+                names.addAll(volumes.stage(saved));
+            }
+            staged.commit(names);
+        } finally {
+            volumes.replacer().finish();
         }
-        staged.commit(directories);
-        return "Loaded %s: %d keys.".formatted(name, snapshot.view().keyCount());
+        if (saved != null) {
+            volumes.discardReplaced();
+        }
+        var lines = new ArrayList<>(reconciler.reconcile());
+        lines.addFirst(
+                "Loaded %s: %d keys%s."
+                        .formatted(
+                                name,
+                                snapshot.view().keyCount(),
+                                describeVolumes(directory(name))));
+        return String.join("\n", lines);
+    }
+
+    /**
+     * Like {@link #load(String, long)}, on a stopped cluster, whose store may be damaged or lost.
+     */
+    public String load(String name) throws IOException {
+        long revision = stoppedStoreRevision();
+        return load(
+                name,
+                revision > 0
+                        ? revision
+                        : read(name).revision() + RestoredClusterState.DEFAULT_REVISION_BUMP);
     }
 
     /**
@@ -178,19 +249,28 @@ public record StoreSnapshotRepository(Path dataDirectory) {
      */
     private void restoreKeys(String name, MvccStore snapshot) throws IOException {
         var saved = directory(name).resolve(KEYS);
-        if (Files.exists(saved)) {
+        if (Files.exists(saved) && keys().path().toFile().length() == 0) {
+            DurableFiles.write(keys().path(), Files.readString(saved));
+        } else if (Files.exists(saved)) {
             var then = Files.readString(saved);
             var needed = BackupEncryptionKeys.of(snapshot.view());
             keys().change(now -> EncryptionConfigEditor.withKeysOf(now, then, needed), List.of());
         }
     }
 
-    /** Returns the revision of a stopped cluster's store, or 0 if there is no store. */
-    public long stoppedStoreRevision() throws IOException {
-        var directory = dataDirectory.resolve(StoreMember.directory(0));
-        return new StoreTopology(dataDirectory).recorded() == 0 || !Files.exists(directory)
-                ? 0
-                : new MemberDataDirectory(directory).read().revision();
+    /** Returns the revision of a stopped cluster's store, or 0 if no member's data is readable. */
+    public long stoppedStoreRevision() {
+        for (var name : DataDirectoryLayout.STORES) {
+            var directory = dataDirectory.resolve(name);
+            try {
+                if (Files.exists(directory)) {
+                    return new MemberDataDirectory(directory).read().revision();
+                }
+            } catch (IOException | RuntimeException damaged) {
+                // Recovery must not depend on the data that it replaces.
+            }
+        }
+        return 0;
     }
 
     public List<String> names() throws IOException {
@@ -200,7 +280,9 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         try (var children = Files.list(root())) {
             return children.filter(child -> Files.exists(child.resolve(STATE)))
                     .map(child -> child.getFileName().toString())
+                    .map(name -> name.replaceFirst("^\\.(.*)\\.old$", "$1"))
                     .filter(name -> !name.startsWith("."))
+                    .distinct()
                     .sorted()
                     .toList();
         }
@@ -209,12 +291,17 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     /** Formats the snapshots as a table. */
     public String list() throws IOException {
         var rows = new ArrayList<List<String>>();
-        rows.add(List.of("NAME", "SAVED", "SIZE"));
+        rows.add(List.of("NAME", "SAVED", "SIZE", "VOLUMES"));
         for (var name : names()) {
             var state = directory(name).resolve(STATE);
             var saved =
                     Files.getLastModifiedTime(state).toInstant().truncatedTo(ChronoUnit.SECONDS);
-            rows.add(List.of(name, saved.toString(), Files.size(state) / 1024 + " KiB"));
+            rows.add(
+                    List.of(
+                            name,
+                            saved.toString(),
+                            Files.size(state) / 1024 + " KiB",
+                            Integer.toString(VolumeData.count(directory(name)))));
         }
         return rows.size() == 1 ? "There are no snapshots." : String.join("\n", TextTable.of(rows));
     }
@@ -223,7 +310,13 @@ public record StoreSnapshotRepository(Path dataDirectory) {
         if (!Files.exists(directory(name))) {
             throw new IllegalArgumentException("there is no snapshot " + name);
         }
-        FileTrees.delete(directory(name));
+        // Rename it first, so that a crash cannot leave a snapshot with a part of its volumes.
+        remove(unfinished(name));
+        if (!directory(name).equals(replaced(name))) {
+            remove(replaced(name));
+        }
+        DurableFiles.rename(directory(name), unfinished(name));
+        remove(unfinished(name));
         return "Deleted " + name + ".";
     }
 }

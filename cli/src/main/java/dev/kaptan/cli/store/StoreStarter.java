@@ -9,6 +9,7 @@ import dev.kaptan.cli.datadir.ClusterSetting;
 import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.join.ControlPlaneConfig;
 import dev.kaptan.cli.members.StoreMembershipClient;
 import dev.kaptan.cli.startup.StartupException;
@@ -119,7 +120,12 @@ public final class StoreStarter {
      */
     public @Nullable Function<MeterRegistry, KeyValueStore> localStore() {
         return options.stateMembers() == 1
-                ? meters -> new LocalKeyValueStore(local, Clock.systemUTC(), meters)
+                ? meters ->
+                        new LocalKeyValueStore(
+                                local,
+                                new DiskReserve(options.dataDirectory()),
+                                Clock.systemUTC(),
+                                meters)
                 : null;
     }
 
@@ -153,13 +159,7 @@ public final class StoreStarter {
     }
 
     private StateNode assemble(EmbeddedService service) throws IOException {
-        var member =
-                new EmbeddedMember(
-                        service.environment(),
-                        service.meters(),
-                        service::scrape,
-                        new StartupProgressReporter(options.dataDirectory())::report,
-                        local::complete);
+        var member = openMember(service);
         service.onClose(member::close);
 
         return member.node();
@@ -222,5 +222,28 @@ public final class StoreStarter {
             storeScaleUp.awaitVoters(i + 1);
         }
         topology.record(members.size(), options.port());
+    }
+
+    private EmbeddedMember openMember(EmbeddedService service) {
+        try {
+            return new EmbeddedMember(
+                    service.environment(),
+                    service.meters(),
+                    service::scrape,
+                    new StartupProgressReporter(options.dataDirectory())::report,
+                    local::complete);
+        } catch (IllegalStateException e) {
+            if (!String.valueOf(e.getMessage()).contains("is damaged")) {
+                throw e;
+            }
+            // Without a cause, because only the root cause's message is shown.
+            throw new IllegalStateException(
+                    e.getMessage()
+                            + (options.controlPlane() == null
+                                    ? " (kaptan restore FILE --force) or a snapshot (kaptan"
+                                            + " snapshot load NAME)"
+                                    : ", or, if the other control plane nodes are healthy, run"
+                                            + " kaptan reset and join them again"));
+        }
     }
 }

@@ -87,6 +87,8 @@ class ClusterReadinessTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
+                        List.of(),
                         "",
                         new RestartHistory(0, "", ""));
         assertThat(status.table()).contains("warning a: no nft");

@@ -93,6 +93,11 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Returns a cluster of one node that has not been started. */
+    static TestCluster in(Path dataDirectory, Map<String, String> settings, String... extraFlags) {
+        return new TestCluster(dataDirectory, FreePorts.find(1), 1, List.of(extraFlags), settings);
+    }
+
     /** Starts the cluster, and removes it if it fails to start. */
     private TestCluster started() {
         try {

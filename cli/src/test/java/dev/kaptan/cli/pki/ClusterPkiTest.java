@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.internal.SSLUtils;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 
@@ -61,6 +64,7 @@ class ClusterPkiTest {
         pki.ensure(SUBJECTS);
         Files.delete(pki.file("ca.crt"));
         Files.delete(pki.file("ca.key"));
+        new ClusterRootKeys(directory).createMissing(START, true);
 
         pki.ensure(SUBJECTS);
 
@@ -120,16 +124,70 @@ class ClusterPkiTest {
         assertThat(Files.readString(pki.kubeconfig("kubeconfig"))).isNotEqualTo(kubeconfig);
     }
 
-    @Test
-    void aCaWithoutItsKeyIsNeverReplacedSilently() throws IOException {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ca.key",
+                "ca.crt ca.key",
+                "etcd/ca.key",
+                "front-proxy-ca.crt",
+                "sa.key",
+                "sa.pub",
+                "encryption.yaml"
+            })
+    void aRootKeyIsNeverReplacedSilently(String lost) throws IOException {
         var pki = pkiAt(START);
         pki.ensure(SUBJECTS);
-        Files.delete(pki.file("ca.key"));
+        for (var name : lost.split(" ", -1)) {
+            Files.delete(pki.file(name));
+        }
+        var before = contents();
 
         assertThatThrownBy(() -> pki.ensure(SUBJECTS))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("ca.key")
+                .hasMessageContainingAll(lost.split(" ", -1))
                 .hasMessageContaining("restore it");
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @Test
+    void aLostCaCertificateOrPublicKeyIsDerivedFromItsPrivateKey() throws Exception {
+        var pki = pkiAt(START);
+        pki.ensure(SUBJECTS);
+        var publicKey = Files.readString(pki.file("sa.pub"));
+        Files.delete(pki.file("sa.pub"));
+        Files.delete(pki.file("ca.crt"));
+
+        new ClusterRootKeys(directory).createMissing(START, true);
+
+        assertThat(Files.readString(pki.file("sa.pub"))).isEqualTo(publicKey);
+        PemFiles.readCertificate(pki.file("apiserver.crt"))
+                .verify(PemFiles.readCertificate(pki.file("ca.crt")).getPublicKey());
+    }
+
+    @Test
+    void anExpiringCaIsReportedAYearAheadAndRenewedWithItsKey() throws Exception {
+        var pki = pkiAt(START);
+        pki.ensure(SUBJECTS);
+        var roots = new ClusterRootKeys(directory);
+        var late = START.plus(Duration.ofDays(3650 - 364));
+        pkiAt(late).ensure(SUBJECTS);
+        var issued = PemFiles.readCertificate(pki.file("apiserver.crt"));
+        assertThat(roots.expiryWarnings(late.minus(Duration.ofDays(2)))).isEmpty();
+        assertThat(roots.expiryWarnings(late))
+                .hasSize(3)
+                .allMatch(each -> each.contains("expires on 2035-12-30"));
+
+        roots.renewAuthorities(late);
+        pkiAt(late).ensure(SUBJECTS);
+
+        assertThat(roots.expiryWarnings(late)).isEmpty();
+        var renewed = PemFiles.readCertificate(pki.file("ca.crt"));
+        issued.verify(renewed.getPublicKey());
+        assertThat(issued.getIssuerX500Principal()).isEqualTo(renewed.getSubjectX500Principal());
+        assertThat(Files.readString(pki.kubeconfig("kubeconfig")))
+                .contains(
+                        Base64.getEncoder().encodeToString(Files.readAllBytes(pki.file("ca.crt"))));
     }
 
     @Test

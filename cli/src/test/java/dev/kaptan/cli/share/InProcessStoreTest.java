@@ -10,6 +10,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore.Event;
 import dev.kaptan.api.engine.storage.KeyValueStore.Listener;
 import dev.kaptan.api.engine.storage.KeyValueStoreContract;
 import dev.kaptan.api.engine.storage.StoreException;
+import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.store.LocalKeyValueStore;
 import dev.kaptan.etcd.api.AuthEnableRequest;
 import dev.kaptan.etcd.api.AuthGrpc;
@@ -78,7 +79,8 @@ class InProcessStoreTest extends KeyValueStoreContract {
     }
 
     private KeyValueStore client() {
-        return new LocalKeyValueStore(member, Clock.systemUTC(), new SimpleMeterRegistry());
+        return new LocalKeyValueStore(
+                member, new DiskReserve(Path.of("")), Clock.systemUTC(), new SimpleMeterRegistry());
     }
 
     @Override

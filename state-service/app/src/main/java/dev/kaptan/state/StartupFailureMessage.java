@@ -22,6 +22,13 @@ final class StartupFailureMessage {
                                 .map(StartupFailureMessage::portInUse))
                 .or(() ->
                         first(chain, BindException.class).map(StartupFailureMessage::invalidValue))
+                .or(() ->
+                        chain.stream()
+                                .filter(StartupFailureMessage::isNoSpace)
+                                .findFirst()
+                                .map(_ ->
+                                        "the disk is full (No space left on device): free space and"
+                                                + " start again"))
                 .orElseGet(() -> String.valueOf(chain.getLast()));
     }
 
@@ -46,5 +53,9 @@ final class StartupFailureMessage {
             chain.add(each);
         }
         return chain;
+    }
+
+    private static boolean isNoSpace(Throwable failure) {
+        return String.valueOf(failure.getMessage()).contains("No space left on device");
     }
 }

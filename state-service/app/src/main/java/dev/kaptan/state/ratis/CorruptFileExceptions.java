@@ -6,8 +6,7 @@ import java.nio.file.Path;
 /** Creates exceptions that name a corrupt file and explain how to recover. */
 final class CorruptFileExceptions {
 
-    static final String ADVICE =
-            "restore a backup, or remove this member's data and let it join its cluster again";
+    static final String ADVICE = "keep these files, and restore a backup";
 
     private CorruptFileExceptions() {}
 

@@ -1,0 +1,78 @@
+package dev.kaptan.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+
+/** Tests that a running Pod returns to the data that it had when a snapshot was saved. */
+@NeedsEngine
+class VolumeSnapshotIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Appends to four files in turn. Only in a copy of one moment do their sizes match. */
+    private static final String WRITER =
+            """
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: writer}
+            spec:
+              terminationGracePeriodSeconds: 0
+              volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+              containers:
+                - name: writer
+                  image: busybox:1.36
+                  volumeMounts: [{name: data, mountPath: /data}]
+                  command:
+                    - sh
+                    - -c
+                    - |
+                      cd /data
+                      if [ -e started ]; then exec sleep 3600; fi
+                      touch started
+                      while :; do for file in a b c d; do echo >>$file; done; done
+            """;
+
+    @Test
+    void aPodIsPausedForTheCopyAndRestartedOnTheSavedData() {
+        try (var cluster = TestCluster.up(1)) {
+            cluster.apply(WRITER).orThrow();
+            exec(
+                    cluster,
+                    "cd /data && test -s d && echo saved >value && for i in 1 2 3 4 5 6; do head -c"
+                            + " 4000000 /dev/zero >pad$i; done");
+
+            assertThat(cluster.launcher("snapshot", "save", "one").orThrow()).contains("1 volume");
+
+            var saved = cluster.dataDirectory().resolve("snapshots/one/nodes/node-1/volumes");
+            var volume =
+                    saved.resolve(cluster.get("get", "pvc/data", "-o=jsonpath={.spec.volumeName}"));
+            long first = volume.resolve("a").toFile().length();
+            for (var file : new String[] {"b", "c", "d"}) {
+                assertThat(volume.resolve(file).toFile().length()).isBetween(first - 1, first);
+            }
+            exec(cluster, "echo later >/data/value");
+
+            cluster.launcher("snapshot", "load", "one").orThrow();
+
+            assertThat(exec(cluster, "cat /data/value")).isEqualTo("saved");
+        }
+    }
+
+    private static String exec(TestCluster cluster, String script) {
+        return TestCluster.eventually(
+                        script,
+                        TIMEOUT,
+                        () -> cluster.kubectl("exec", "writer", "--", "sh", "-c", script),
+                        result -> result.exitCode() == 0)
+                .output()
+                .strip();
+    }
+}

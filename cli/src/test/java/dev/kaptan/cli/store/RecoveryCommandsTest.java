@@ -1,0 +1,199 @@
+package dev.kaptan.cli.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.cli.cluster.ExistingClusterCheck;
+import dev.kaptan.cli.command.RestoreCommand;
+import dev.kaptan.cli.command.SnapshotCommand;
+import dev.kaptan.cli.config.StoreTopology;
+import dev.kaptan.cli.datadir.DataDirectoryLayout;
+import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.cli.pki.ClusterRootKeys;
+import dev.kaptan.cli.volumes.VolumeData;
+import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.state.client.StoreBackup;
+import dev.kaptan.state.mvcc.KvOperation;
+import dev.kaptan.state.mvcc.MvccStore;
+import dev.kaptan.state.restore.MemberDataDirectory;
+import dev.kaptan.state.restore.RestoredClusterState;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tests snapshots and backups on the data directory of a stopped cluster with one volume. */
+@EnabledOnOs(OS.LINUX)
+class RecoveryCommandsTest {
+
+    private static final byte[] VOLUME_KEY = "/registry/persistentvolumes/pvc-1".getBytes(UTF_8);
+
+    @TempDir Path directory;
+    private Path data;
+    private Path volume;
+    private ExistingClusterCheck check;
+
+    @BeforeEach
+    void createCluster() throws IOException {
+        data = directory.resolve("data");
+        DataDirectoryMarker.claim(data);
+        volume = Files.createDirectories(data.resolve("nodes/node-1/volumes/pvc-1"));
+        Files.writeString(volume.resolve("rows"), "saved");
+        new ClusterRootKeys(data).createMissing(Instant.now(), true);
+        var store = new MvccStore();
+        var json = "{\"spec\":{\"local\":{\"path\":\"" + volume + "\"}}}";
+        store.apply(new KvOperation.Put(VOLUME_KEY, json.getBytes(UTF_8), 0, false, false, false));
+        RestoredClusterState.of(store, 1, "test").write(data.resolve("state"));
+        new StoreTopology(data).record(1);
+        var layout = new DataDirectoryLayout(data);
+        Files.createFile(layout.storeCreated());
+        check = new ExistingClusterCheck(layout);
+    }
+
+    private static int run(Path dataDirectory, Object command, String... args) {
+        var all = new ArrayList<>(List.of(args));
+        all.addAll(List.of("--data-dir", dataDirectory.toString()));
+        return new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(all.toArray(String[]::new));
+    }
+
+    private void snapshot(String... args) {
+        assertThat(run(data, new SnapshotCommand(), args)).isZero();
+    }
+
+    private static MvccStore store(Path dataDirectory) throws IOException {
+        return new MemberDataDirectory(dataDirectory.resolve("state")).read();
+    }
+
+    @Test
+    void aLoadReturnsTheVolumesToTheirSavedStateAndRemovesNewerOnes() throws IOException {
+        snapshot("save", "one");
+        FileTrees.delete(volume);
+        Files.createDirectory(volume.resolveSibling("pvc-2"));
+
+        snapshot("load", "one");
+
+        assertThat(volume.resolve("rows")).hasContent("saved");
+        assertThat(DataDirectoryLayout.children(volume.getParent())).containsExactly("pvc-1");
+        assertThat(data.resolve("nodes/node-1/volumes.replaced")).doesNotExist();
+    }
+
+    @Test
+    void aSnapshotWithoutVolumesLeavesNoClaimWithoutADirectory() throws IOException {
+        snapshot("save", "one", "--without-volumes");
+        FileTrees.delete(volume);
+        Files.createDirectory(volume.resolveSibling("pvc-2"));
+
+        snapshot("load", "one");
+
+        assertThat(DataDirectoryLayout.children(volume.getParent())).containsExactly("pvc-1");
+        assertThat(data.resolve("nodes/node-1/volumes.replaced/pvc-2")).isDirectory();
+    }
+
+    @Test
+    void aSnapshotLoadsOverADamagedStoreAndALostEncryptionKey() throws IOException {
+        snapshot("save", "one");
+        var keys = Files.readString(data.resolve("pki/encryption.yaml"));
+        Files.delete(data.resolve("pki/encryption.yaml"));
+        try (var files = Files.walk(data.resolve("state"))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, "damaged");
+            }
+        }
+
+        snapshot("load", "one");
+
+        assertThat(store(data).view().value(VOLUME_KEY)).isNotNull();
+        assertThat(store(data).revision())
+                .isGreaterThan(RestoredClusterState.DEFAULT_REVISION_BUMP);
+        assertThat(data.resolve("pki/encryption.yaml")).hasContent(keys);
+    }
+
+    @Test
+    void aSaveThatWasCutBetweenItsRenamesLeavesThePreviousSnapshot() throws IOException {
+        snapshot("save", "one");
+        Files.move(data.resolve("snapshots/one"), data.resolve("snapshots/.one.old"));
+
+        assertThat(new StoreSnapshotRepository(data).names()).containsExactly("one");
+        snapshot("load", "one");
+        snapshot("save", "one");
+        assertThat(DataDirectoryLayout.children(data.resolve("snapshots"))).containsExactly("one");
+    }
+
+    private Path backUp() throws Exception {
+        var file = directory.resolve("backup");
+        try (var archive = new BackupArchive(data)) {
+            StoreBackup.take(new MemberDataDirectory(data.resolve("state")), archive.state());
+            new VolumeData(data).copyTo(archive.directory());
+            archive.pack(file);
+        }
+        return file;
+    }
+
+    @Test
+    void aBackupRestoresItsVolumesIntoAnotherDataDirectory() throws Exception {
+        var mode = PosixFilePermissions.fromString("rw-r-----");
+        Files.setPosixFilePermissions(volume.resolve("rows"), mode);
+        var other = directory.resolve("other");
+
+        assertThat(run(other, new RestoreCommand(), backUp().toString())).isZero();
+
+        var moved = other.resolve("nodes/node-1/volumes/pvc-1");
+        assertThat(moved.resolve("rows")).hasContent("saved");
+        assertThat(Files.getPosixFilePermissions(moved.resolve("rows"))).isEqualTo(mode);
+        assertThat(store(other).view().value(VOLUME_KEY))
+                .asString(UTF_8)
+                .contains(moved.toString());
+        new ExistingClusterCheck(new DataDirectoryLayout(other)).requireKeysAndMetadata();
+    }
+
+    @Test
+    void aBackupWithADamagedVolumeChangesNothing() throws Exception {
+        var file = backUp();
+        int at = Files.readString(file, ISO_8859_1).lastIndexOf("saved");
+        try (var backup = new RandomAccessFile(file.toFile(), "rw")) {
+            backup.seek(at);
+            backup.write('S');
+        }
+        Files.writeString(volume.resolve("rows"), "later");
+
+        assertThat(run(data, new RestoreCommand(), file.toString(), "--force")).isNotZero();
+
+        assertThat(volume.resolve("rows")).hasContent("later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pki/encryption.yaml", "pki/sa.key", "pki", "metadata.yaml", "state"})
+    void aStartIsRefusedIfAPartOfTheClusterIsLost(String lost) throws IOException {
+        check.requireKeysAndMetadata();
+        check.requireStore();
+        FileTrees.delete(data.resolve(lost));
+
+        assertThatThrownBy(
+                        () -> {
+                            check.requireKeysAndMetadata();
+                            check.requireStore();
+                        })
+                .hasMessageContainingAll(
+                        "the cluster exists", Path.of(lost).getFileName().toString(), "restore");
+    }
+}
