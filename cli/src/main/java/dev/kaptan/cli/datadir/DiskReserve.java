@@ -17,13 +17,15 @@ import java.nio.file.Path;
  */
 public record DiskReserve(Path dataDirectory) {
 
-    public static final int SLICES = 4;
+    public static final int SLICES = 8;
 
     /** Enough for the store to accept writes again: two log files and the entries in flight. */
-    private static final long SLICE_BYTES = 48L << 20;
+    private static final long SLICE_BYTES = 32L << 20;
 
-    /** With less, the store rejects every write. */
-    private static final long WRITABLE_BYTES = 20L << 20;
+    /**
+     * With less, the store rejects every write: one log file of 8 MiB, and the entries in flight.
+     */
+    private static final long WRITABLE_BYTES = 12L << 20;
 
     private static final long FULL_BELOW_BYTES = 100L << 20;
 

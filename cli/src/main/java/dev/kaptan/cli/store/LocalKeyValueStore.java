@@ -144,22 +144,27 @@ public final class LocalKeyValueStore implements KeyValueStore {
 
     /** Repeats a write that a full disk has rejected, if it may use the reserve. */
     private <T> T withReserve(KvOperation change, Supplier<T> write) {
-        try {
-            return write.get();
-        } catch (StoreException e) {
-            if (!String.valueOf(e.getMessage()).contains(NO_SPACE)
-                    || !reserve.release(slicesDeniedTo(change))) {
-                throw e;
+        for (boolean last = false; ; ) {
+            try {
+                return write.get();
+            } catch (StoreException e) {
+                if (last || !String.valueOf(e.getMessage()).contains(NO_SPACE)) {
+                    throw e;
+                }
+                if (reserve.release(slicesDeniedTo(change))) {
+                    LOG.warn(
+                            "The disk is full, using a part of the reserve in {}",
+                            reserve.dataDirectory());
+                } else {
+                    last = true; // a concurrent write may have released a slice
+                }
             }
-            LOG.warn(
-                    "The disk is full, using a part of the reserve in {}", reserve.dataDirectory());
-            return write.get();
         }
     }
 
     /**
      * Deletions may use the whole reserve, as may the updates of a terminating object. A Node may
-     * use one slice, to report DiskPressure.
+     * use two slices, to report DiskPressure.
      */
     private static int slicesDeniedTo(KvOperation change) {
         if (!(change instanceof KvOperation.Put put)
@@ -167,7 +172,7 @@ public final class LocalKeyValueStore implements KeyValueStore {
             return 0;
         }
         return new String(put.key(), UTF_8).startsWith(NODES)
-                ? DiskReserve.SLICES - 1
+                ? DiskReserve.SLICES - 2
                 : DiskReserve.SLICES;
     }
 

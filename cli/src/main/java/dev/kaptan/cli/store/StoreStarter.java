@@ -240,9 +240,9 @@ public final class StoreStarter {
             throw new IllegalStateException(
                     e.getMessage()
                             + (options.controlPlane() == null
-                                    ? " (kaptan restore FILE --force) or a snapshot (kaptan"
-                                            + " snapshot load NAME)"
-                                    : ", or, if the other control plane nodes are healthy, run"
+                                    ? "; run kaptan restore FILE --force or kaptan snapshot load"
+                                            + " NAME"
+                                    : "; if the other control plane nodes are healthy, run"
                                             + " kaptan reset and join them again"));
         }
     }

@@ -28,7 +28,7 @@ class DamagedClusterIT {
             TestCluster.eventually(
                     "the reserve exists",
                     Duration.ofMinutes(1),
-                    () -> host.data.resolve("reserve/3").toFile().length() > 0);
+                    () -> host.data.resolve("reserve/7").toFile().length() > 0);
             var filler = host.disk.root().resolve("filler");
             fill(filler);
 

@@ -53,6 +53,10 @@ final class LoopFileSystem implements AutoCloseable {
     void cutPower() {
         run("perl", "-e", SHUT_DOWN, root.toString());
         unmount();
+        // Another mount namespace may still have the failed file system, which a mount would reuse.
+        var copy = image + ".copy";
+        run("cp", "--sparse=always", image.toString(), copy);
+        run("mv", copy, image.toString());
         mount();
     }
 

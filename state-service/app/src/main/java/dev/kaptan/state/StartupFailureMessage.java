@@ -15,6 +15,9 @@ final class StartupFailureMessage {
 
     static String describe(Throwable failure) {
         var chain = chain(failure);
+        if (chain.stream().anyMatch(StartupFailureMessage::isNoSpace)) {
+            return "the store's disk is full (No space left on device): free space and start again";
+        }
         return first(chain, InvalidSettingException.class)
                 .map(Throwable::getMessage)
                 .or(() ->
@@ -22,13 +25,6 @@ final class StartupFailureMessage {
                                 .map(StartupFailureMessage::portInUse))
                 .or(() ->
                         first(chain, BindException.class).map(StartupFailureMessage::invalidValue))
-                .or(() ->
-                        chain.stream()
-                                .filter(StartupFailureMessage::isNoSpace)
-                                .findFirst()
-                                .map(_ ->
-                                        "the disk is full (No space left on device): free space and"
-                                                + " start again"))
                 .orElseGet(() -> String.valueOf(chain.getLast()));
     }
 

@@ -130,6 +130,10 @@ class StateConfiguration {
             return new InvalidSettingException(
                     "tls", failure.getMessage() + "; specify matching PEM files", failure);
         }
+        if (String.valueOf(failure.getMessage()).contains(" is damaged")) {
+            return new InvalidSettingException(
+                    "data-dir", String.valueOf(failure.getMessage()), failure);
+        }
         return new InvalidSettingException(
                 "data-dir",
                 failure.getMessage()
