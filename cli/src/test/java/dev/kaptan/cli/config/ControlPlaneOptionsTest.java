@@ -79,7 +79,7 @@ class ControlPlaneOptionsTest {
     /** With only its keys, the node would start a separate cluster with the other cluster's CA. */
     @Test
     void aNodeThatCrashedWhileJoiningDoesNotStart() throws IOException {
-        var blocked = Files.createDirectories(directory.resolve("control-plane.new/full"));
+        var blocked = Files.createDirectories(directory.resolve("control-plane/full"));
         var joinData =
                 new ControlPlaneJoinData(SECOND, new ControlPlaneKeys(Map.of()), "10.96.0.0/16");
         assertThatThrownBy(() -> joinData.save(directory)).isInstanceOf(IOException.class);
