@@ -114,7 +114,7 @@ class UnreportedNodesTest {
                 .contains("node-1 is NotReady: it has not reported its status since startup");
         assertThat(requests)
                 .as("a cluster whose KMS plug-in is gone comes up")
-                .contains("/readyz?exclude=kms-providers");
+                .contains("/readyz?exclude=kms-providers&exclude=disk-space");
     }
 
     @Test
