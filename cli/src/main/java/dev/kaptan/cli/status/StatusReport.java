@@ -31,7 +31,7 @@ import java.util.Optional;
  *
  * @param api the API server's URL
  * @param apiState {@code ok}, or why the API server does not respond
- * @param problems a full disk, and Secrets that cannot be read
+ * @param problems a full disk, lost keys, and Secrets that cannot be read
  * @param warnings CAs that expire within a year
  * @param manifests a summary of the applied manifests, followed by any errors
  * @param skipped the objects that components cannot process
@@ -69,6 +69,11 @@ public record StatusReport(
         var manifests = new ManifestsOptionHandler(dataDirectory).lastReport();
         var warnings = new ClusterRootKeys(dataDirectory).expiryWarnings(Instant.now());
         var problems = new ArrayList<String>();
+        try {
+            new ClusterRootKeys(dataDirectory).requireComplete();
+        } catch (IOException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
         Optional.ofNullable(new DiskReserve(dataDirectory).problem()).ifPresent(problems::add);
 
         try (var client =

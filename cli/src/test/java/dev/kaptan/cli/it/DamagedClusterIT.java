@@ -54,6 +54,8 @@ class DamagedClusterIT {
             status = cluster.launcher("status");
             assertThat(status.output()).contains("default/state cannot be decrypted");
             assertThat(status.exitCode()).isOne();
+            cluster.get("create", "deployment", "unaffected", "--image=busybox:1.36");
+            cluster.get("rollout", "status", "deployment/unaffected", "--timeout=90s");
         }
     }
 

@@ -78,6 +78,9 @@ public final class BootstrapTokenController implements ControlLoop {
     }
 
     private ReconcileResult sign(String name) {
+        if (!tokens.synced()) {
+            return ReconcileResult.requeueAfter(Duration.ofSeconds(5)); // keep the signatures
+        }
         var info = infos.store().get("kube-public", name);
         if (info == null) {
             return ReconcileResult.done();

@@ -24,6 +24,7 @@ import java.util.List;
 final class LeaderTerm implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
     private static final Duration SYNC_LOG_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration SECRETS_TIMEOUT = Duration.ofSeconds(10);
 
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
@@ -63,14 +64,30 @@ final class LeaderTerm implements AutoCloseable {
     private void run() {
         informers.start();
         try {
-            while (!informers.awaitSync(SYNC_LOG_INTERVAL)) {
-                LOG.warn("Still waiting for the informer caches to sync: {}", informers.unsynced());
-            }
+            awaitCaches();
             for (var loop : loops) {
                 loop.start();
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Does not wait long for Secrets, whose list fails as long as one cannot be decrypted. Their
+     * controllers tolerate a cache that has not synced.
+     */
+    private void awaitCaches() throws InterruptedException {
+        for (var timeout = SECRETS_TIMEOUT;
+                !informers.awaitSync(timeout);
+                timeout = SYNC_LOG_INTERVAL) {
+            var unsynced = informers.unsynced();
+            if (unsynced.stream()
+                    .allMatch(path -> path.matches("/api/v1/(namespaces/[^/]+/)?secrets"))) {
+                LOG.warn("Starting the controllers without these caches: {}", unsynced);
+                return;
+            }
+            LOG.warn("Still waiting for the informer caches to sync: {}", unsynced);
         }
     }
 
