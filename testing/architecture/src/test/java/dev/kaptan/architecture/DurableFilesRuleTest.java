@@ -46,7 +46,9 @@ class DurableFilesRuleTest {
     private static final Map<String, String> EXEMPT =
             Map.ofEntries(
                     entry("DurableFiles", "is the writer"),
+                    entry("CgroupfsTree", KERNEL),
                     entry("DirectPrivilegedHostAccess", KERNEL),
+                    entry("OomScores", KERNEL),
                     entry("AuditLogBackend", LOG),
                     entry("ContainerdLogRotator", LOG),
                     entry("LogRotator", LOG),
