@@ -10,7 +10,6 @@ import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.ProxySettings;
-import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -81,9 +80,6 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
 
     /** The results of {@link #allows} since the last change. Written only under the lock. */
     private final Map<PodPort, Boolean> proxyVerdicts = new ConcurrentHashMap<>();
-
-    private final ObjectIsolation<String> isolation =
-            ObjectIsolation.logging("In the NetworkPolicy rules,");
 
     private volatile Runnable wake = () -> {};
 
@@ -251,6 +247,10 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
         }
     }
 
+    /**
+     * Skips no object, because that would open traffic. {@link ParsedNetworkPolicy#of} has already
+     * turned each damaged policy into one that allows nothing.
+     */
     @Override
     public synchronized Map<String, List<NftElementClaim>> drainChanges() {
         proxyVerdicts.clear();
@@ -260,25 +260,15 @@ public final class NetworkPolicyRuleSource implements NftRuleSource {
         }
         changedNamespaces.forEach(name -> {
             var namespace = watched.namespaces().store().get(null, name);
-            isolation.run(
-                    "Namespace " + name,
-                    () ->
-                            planner.updateNamespace(
-                                    name,
-                                    namespace == null
-                                            ? null
-                                            : namespace.getMetadata().getLabels()));
+            planner.updateNamespace(
+                    name, namespace == null ? null : namespace.getMetadata().getLabels());
         });
         changedNamespaces.clear();
         expireStartingPods(watched);
-        changedPods.forEach(key ->
-                isolation.run(
-                        "Pod " + key,
-                        () -> planner.updatePod(key, facts(key, watched.pods().store().get(key)))));
+        changedPods.forEach(
+                key -> planner.updatePod(key, facts(key, watched.pods().store().get(key))));
         changedPods.clear();
-        changedPolicies.forEach((key, policy) ->
-                isolation.run("NetworkPolicy " + key, () -> planner.updatePolicy(key, policy)));
-        isolation.endSync();
+        changedPolicies.forEach(planner::updatePolicy);
         changedPolicies.clear();
         var changes = planner.drainChanges();
         if (planner.isEmpty() && policies.store().size() == 0) {

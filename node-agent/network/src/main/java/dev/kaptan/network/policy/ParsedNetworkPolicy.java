@@ -46,12 +46,28 @@ record ParsedNetworkPolicy(
 
     /**
      * Parses a policy. If its rules are too large or invalid, the result denies all traffic in the
-     * policy's directions.
+     * policy's directions. If it cannot be read at all, it isolates its whole namespace.
      *
      * @param rejected receives the reason when the rules are rejected
-     * @throws IllegalArgumentException if the {@code podSelector} is invalid
      */
     static ParsedNetworkPolicy of(NetworkPolicy policy, Consumer<String> rejected) {
+        try {
+            return parse(policy, rejected);
+        } catch (RuntimeException e) {
+            rejected.accept(
+                    "it cannot be read, so it selects all Pods (%s)".formatted(e.getMessage()));
+            return new ParsedNetworkPolicy(
+                    policy.getMetadata().getNamespace(),
+                    ALL,
+                    Map.of(
+                            TrafficDirection.INGRESS,
+                            List.of(),
+                            TrafficDirection.EGRESS,
+                            List.of()));
+        }
+    }
+
+    private static ParsedNetworkPolicy parse(NetworkPolicy policy, Consumer<String> rejected) {
         var namespace = policy.getMetadata().getNamespace();
         var spec = requireNonNullElseGet(policy.getSpec(), NetworkPolicySpec::new);
         var pods = validated(spec.getPodSelector());

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.kaptan.client.cache.ObjectKey;
+
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -94,5 +97,31 @@ class PolicyLimitsTest {
                                 .getFirst()
                                 .matches(TrafficDirection.EGRESS))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "podSelector: {matchExpressions: [{key: a, operator: Near}]}",
+                "ingress: [null]",
+                "ingress: [{from: [{ipBlock: {}}]}]"
+            })
+    void aDamagedPolicyIsolatesOnlyItsOwnNamespace(String spec) {
+        var planner = new PolicyPlanner(List.of(), "10.0.0.1");
+        planner.updatePod(
+                new ObjectKey("a", "p"), new PolicyPod("a", Map.of(), "10.0.0.2", true, List.of()));
+        planner.updatePod(
+                new ObjectKey("b", "p"), new PolicyPod("b", Map.of(), "10.0.0.3", true, List.of()));
+        var policy =
+                Serialization.unmarshal(
+                        "metadata: {namespace: a}\nspec: {%s}".formatted(spec),
+                        NetworkPolicy.class);
+
+        planner.updatePolicy(
+                new ObjectKey("a", "damaged"), ParsedNetworkPolicy.of(policy, rejections::add));
+
+        assertThat(planner.admitsProxy("10.0.0.2", 80)).isFalse();
+        assertThat(planner.admitsProxy("10.0.0.3", 80)).isTrue();
+        assertThat(rejections).hasSize(1);
     }
 }

@@ -72,7 +72,7 @@ record NetworkRulesGate(
         try {
             return selector == null || LabelSelectors.matches(selector, labels);
         } catch (IllegalArgumentException invalid) {
-            return false; // such a policy has no rules either
+            return true; // such a policy isolates its whole namespace
         }
     }
 
