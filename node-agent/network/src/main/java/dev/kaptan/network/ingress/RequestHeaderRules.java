@@ -30,11 +30,12 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\w*)");
 
     /** The usual lines for WebSockets, which the proxy needs no configuration for. */
-    private static final Pattern UPGRADE_HEADER = Pattern.compile("(?i)upgrade|connection");
+    private static final Pattern UPGRADE_HEADER =
+            Pattern.compile("(?i)upgrade: (?:\\$http_upgrade|websocket)|connection: .*");
 
     private static final Pattern FRAMING_HEADER =
             Pattern.compile(
-                    "(?i)content-length|transfer-encoding|te|expect|keep-alive|proxy-(?:connection|auth.*)");
+                    "(?i)content-length|transfer-encoding|te|upgrade|expect|keep-alive|proxy-(?:connection|auth.*)");
 
     private static final Map<String, Function<IncomingRequest, String>> VARIABLES =
             Map.of(
@@ -151,7 +152,8 @@ record RequestHeaderRules(List<Header> headers, boolean plainNamesOnly) {
     }
 
     private static boolean setsUpgradeHeader(List<String> words) {
-        return setsHeader(words) && UPGRADE_HEADER.matcher(words.get(1)).matches();
+        return setsHeader(words)
+                && UPGRADE_HEADER.matcher(words.get(1) + ": " + words.get(2)).matches();
     }
 
     private static String scheme(IncomingRequest request) {

@@ -70,6 +70,7 @@ class RequestHeaderRulesTest {
                     configuration-snippet | proxy_set_header X-User $ssl_client_s_dn;
                     configuration-snippet | proxy_set_header X-User;
                     configuration-snippet | proxy_set_header Content-Length 0;
+                    configuration-snippet | proxy_set_header Upgrade "";
                     configuration-snippet | more_clear_input_headers X-User;
                     configuration-snippet | grpc_set_header X-User "";
                     server-snippet        | proxy_set_header X-User "";
