@@ -22,6 +22,8 @@ import java.util.List;
 public record ClusterNetworkSelector(
         ServiceCidrAllocator allocator, ClusterConfig config, HostNetworks host) {
 
+    private static final int ADDRESSES_PER_NODE = 256;
+
     /**
      * Selects the container engine, with the cluster's Pod CIDR.
      *
@@ -29,6 +31,9 @@ public record ClusterNetworkSelector(
      */
     public NodeEngine engine() {
         var requested = config.cidr(ClusterSetting.POD_CIDR);
+        if (requested != null) {
+            requireRoomForNodes(requested);
+        }
         var name = config.get(ClusterSetting.ENGINE);
         var services = config.cidr(ClusterSetting.SERVICE_CIDR);
         var rest =
@@ -55,6 +60,15 @@ public record ClusterNetworkSelector(
         }
         requirePodRange(engine);
         return engine;
+    }
+
+    private void requireRoomForNodes(Ipv4Cidr pods) {
+        int nodes = config.number(ClusterSetting.NODES);
+        if (pods.size() / ADDRESSES_PER_NODE < nodes) {
+            throw new IllegalArgumentException(
+                    "--pod-cidr %s is too small for --nodes %d: each node takes a /24"
+                            .formatted(pods, nodes));
+        }
     }
 
     /** Fails if {@code --pod-cidr} names another range than the engine's. */

@@ -34,6 +34,8 @@ class ClusterNetworkSelectorTest {
         var config =
                 ClusterConfig.DEFAULTS.with(
                         Map.of(
+                                ClusterSetting.NODES,
+                                "2",
                                 ClusterSetting.ENGINE,
                                 DOCKER,
                                 ClusterSetting.POD_CIDR,
@@ -81,6 +83,7 @@ class ClusterNetworkSelectorTest {
         "10.8.0.0, none, --pod-cidr must be an IPv4 CIDR",
         "fd00::/16, none, --pod-cidr must be an IPv4 CIDR",
         "10.8.0.0/25, none, prefix length from 12 to 24",
+        "10.8.0.0/24, none, too small for --nodes 2",
         "10.8.0.1/16, none, must not have host bits set",
         "127.0.0.0/16, none, not within one of",
         "none, 192.168.0.0/16, needs the addresses 192.168.0.0/15",
