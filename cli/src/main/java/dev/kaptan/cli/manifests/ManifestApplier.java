@@ -170,9 +170,8 @@ final class ManifestApplier {
                         } catch (ManifestException e) {
                             failures.put(entry.getKey(), String.valueOf(e.getMessage()));
                             return false;
-                        } catch (
-                                RuntimeException
-                                        e) { // thrown by the client for an unexpected object
+                        } catch (RuntimeException e) {
+                            // The client throws these for an unexpected object.
                             failures.put(entry.getKey(), entry.getKey().file() + ": " + e);
                             return false;
                         }

@@ -171,16 +171,18 @@ public final class GatewayController implements ControlLoop {
         }
         boolean secure =
                 all.gateways().stream()
-                        .filter(this::isOurs)
-                        .flatMap(each -> each.getSpec().getListeners().stream())
-                        .anyMatch(each ->
-                                each != null && "HTTPS".equalsIgnoreCase(each.getProtocol()));
+                        .anyMatch(each -> isolated(each, () -> isOurs(each) && hasHttps(each)));
         if (secure && !certificates.isSynced()) {
             // Wait for the Secret informer; otherwise a missing certificate would appear valid.
             return ReconcileResult.requeueAfter(INITIAL_SYNC_RETRY);
         }
         written &= syncAll(all, now);
         return written ? ReconcileResult.done() : ReconcileResult.retry();
+    }
+
+    private static boolean hasHttps(Gateway gateway) {
+        return gateway.getSpec().getListeners().stream()
+                .anyMatch(each -> "HTTPS".equalsIgnoreCase(each.getProtocol()));
     }
 
     private boolean syncClass(GatewayClass gatewayClass, String now) {

@@ -300,4 +300,23 @@ class AggregationTest {
         }
         assertThat(server.get(API_SERVICES).toString()).doesNotContain("v1.bad");
     }
+
+    @Test
+    void aDamagedApiServiceDoesNotKeepOthersFromBeingServed() {
+        var spec =
+                """
+                {"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": "v1.%1$s"},
+                 "spec": {"group": "%1$s", "version": "v1", "groupPriorityMinimum": 1, "versionPriority": 1,
+                          "service": {"namespace": "default", "name": "ext"}, "caBundle": "%2$s"}}
+                """;
+        server.store.put(
+                "/registry/apiregistration.k8s.io/apiservices/v1.damaged.io",
+                Json.bytes(Json.parse(spec.formatted("damaged.io", "A"))),
+                0);
+
+        server.post(API_SERVICES, spec.formatted("ext.io", ""));
+
+        await(() -> server.get(API_SERVICES + "/v1.ext.io").toString().contains("Available"));
+        assertThat(server.get(API_SERVICES).toString()).contains("v1.damaged.io");
+    }
 }
