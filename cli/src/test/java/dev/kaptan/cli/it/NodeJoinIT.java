@@ -103,9 +103,10 @@ class NodeJoinIT {
             awaitResponsesFrom(first, first, pods(first, ""));
             awaitResponsesFrom(first, second, pods(first, ""));
 
+            var beforeDown = pods(first, "");
             second.kaptan("down");
             second.kaptan("join");
-            awaitResponsesFrom(first, second, pods(first, ""));
+            awaitResponsesFrom(first, second, beforeDown);
 
             var address = podAddress(first, second);
             assertThat(first.routesVia("kaptan_", address)).isTrue();
