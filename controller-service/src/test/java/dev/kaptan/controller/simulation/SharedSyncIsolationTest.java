@@ -35,7 +35,16 @@ class SharedSyncIsolationTest {
 
     /** Several of each, because a sync takes them in no particular order. */
     private static final List<String> NAMES =
-            List.of("bad1", "good1", "bad2", "good2", "bad3", "good3", "bad4", "good4");
+            List.of(
+                    "good1",
+                    "bad-a",
+                    "a-good",
+                    "x-bad",
+                    "good22",
+                    "very-bad",
+                    "so-good",
+                    "bad333",
+                    "zgood");
 
     @Test
     void damagedGatewaysDoNotKeepOthersFromGettingAService() throws Exception {
