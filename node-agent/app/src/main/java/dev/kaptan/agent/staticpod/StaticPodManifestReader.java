@@ -89,7 +89,7 @@ final class StaticPodManifestReader {
         try {
             return StaticPodParser.read(
                     file.getFileName().toString(), Files.readString(file), node);
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) { // no API server has validated the file
             LOG.warn("{} is no manifest of a Pod: {}", file, e.getMessage());
             return old;
         }
