@@ -30,6 +30,7 @@ import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
+import dev.kaptan.benchmarks.servers.VolumeSnapshotBenchmark;
 import dev.kaptan.benchmarks.testing.ExplorationBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
@@ -67,6 +68,7 @@ import picocli.CommandLine.ScopeType;
             IdleProcessBenchmark.class,
             StartupBenchmark.class,
             FirstUseBenchmark.class,
+            VolumeSnapshotBenchmark.class,
             CliLatencyBenchmark.class,
             EtcdBenchmark.class,
             PartitionBenchmark.class,
