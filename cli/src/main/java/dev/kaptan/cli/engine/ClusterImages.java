@@ -1,6 +1,6 @@
 package dev.kaptan.cli.engine;
 
-import dev.kaptan.agent.image.PulledImageTracker;
+import dev.kaptan.agent.image.ImageOwnership;
 import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.Image;
@@ -39,9 +39,9 @@ public final class ClusterImages implements AutoCloseable {
     }
 
     private final ContainerRuntime runtime;
-    private final List<PulledImageTracker> nodes;
+    private final List<ImageOwnership> nodes;
 
-    ClusterImages(ContainerRuntime runtime, List<PulledImageTracker> nodes) {
+    ClusterImages(ContainerRuntime runtime, List<ImageOwnership> nodes) {
         this.runtime = runtime;
         this.nodes = nodes;
     }
@@ -53,7 +53,7 @@ public final class ClusterImages implements AutoCloseable {
         var trackers =
                 nodes.stream()
                         .map(node ->
-                                new PulledImageTracker(node, engine instanceof NodeEngine.Embedded))
+                                new ImageOwnership(node, engine instanceof NodeEngine.Embedded))
                         .toList();
         // Images belong to the engine, so any node name serves.
         return new ClusterImages(

@@ -46,7 +46,7 @@ final class EvictionParts {
                 new ImageGcManager(
                         new ImageGarbageCollector(
                                 base.runtime,
-                                host.pulledImages,
+                                host.imageOwnership,
                                 properties.imageMinimumGcAge(),
                                 host.imageVolumes::inUse,
                                 clock),

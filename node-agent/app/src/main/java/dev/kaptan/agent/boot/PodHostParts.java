@@ -6,10 +6,10 @@ import dev.kaptan.agent.api.InformerConfigMapAndSecretWatcher;
 import dev.kaptan.agent.api.TokenRequestClient;
 import dev.kaptan.agent.boot.config.AgentProperties;
 import dev.kaptan.agent.boot.metrics.VolumeMountMetrics;
+import dev.kaptan.agent.image.ImageOwnership;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.LocalImageSource;
-import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.reference.ResourceFieldResolver;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedPodHost;
@@ -47,7 +47,7 @@ final class PodHostParts {
 
     final PodDirectories directories;
     final ResourceFieldResolver resources;
-    final PulledImageTracker pulledImages;
+    final ImageOwnership imageOwnership;
     final ImageVolumeStore imageVolumes;
     final InformerConfigMapAndSecretWatcher configWatcher;
     final PluginParts plugins;
@@ -62,12 +62,12 @@ final class PodHostParts {
         directories = podDirectories(properties);
         resources = new ResourceFieldResolver(() -> allocatable(base.node));
 
-        pulledImages = new PulledImageTracker(data, properties.engineDir() != null);
+        imageOwnership = new ImageOwnership(data, properties.engineDir() != null);
         var images =
                 new ImagePuller(
                         base.runtime,
                         base.configSource,
-                        pulledImages,
+                        imageOwnership,
                         new ImagePullRecords(base.runtime, properties.pullRecords()),
                         localImages(properties, base.runtime, cleanups),
                         clock);

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Removes the unused images that {@link PulledImageTracker} allows, least recently used first. */
+/** Removes the unused images that {@link ImageOwnership} allows, least recently used first. */
 public final class ImageGarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ImageGarbageCollector.class);
 
     private final ContainerRuntime runtime;
-    private final PulledImageTracker pulled;
+    private final ImageOwnership ownership;
     private final Duration minimumAge;
     private final Supplier<Set<String>> volumes;
     private final InstantSource clock;
@@ -37,12 +37,12 @@ public final class ImageGarbageCollector {
      */
     public ImageGarbageCollector(
             ContainerRuntime runtime,
-            PulledImageTracker pulled,
+            ImageOwnership ownership,
             Duration minimumAge,
             Supplier<Set<String>> volumes,
             InstantSource clock) {
         this.runtime = runtime;
-        this.pulled = pulled;
+        this.ownership = ownership;
         this.minimumAge = minimumAge;
         this.volumes = volumes;
         this.clock = clock;
@@ -72,7 +72,7 @@ public final class ImageGarbageCollector {
         var gone = new HashSet<>(records.keySet());
         images.forEach(image -> gone.remove(image.id()));
         records.keySet().removeAll(gone);
-        gone.forEach(pulled::recordRemoval); // if such an image returns, it is the user's
+        gone.forEach(ownership::recordRemoval); // if such an image returns, it is the user's
     }
 
     /**
@@ -99,7 +99,7 @@ public final class ImageGarbageCollector {
         var latest = clock.instant().minus(minimumAge);
         return images.stream()
                 .filter(image -> !inUse.contains(image.id()))
-                .filter(pulled::isCollectable)
+                .filter(ownership::isCollectable)
                 .filter(image -> !recordOf(image).firstDetected().isAfter(latest))
                 .sorted(
                         Comparator.comparing((Image image) -> recordOf(image).lastUsed())
@@ -114,7 +114,7 @@ public final class ImageGarbageCollector {
     private long remove(Image image) {
         try {
             runtime.removeImage(image.id());
-            pulled.recordRemoval(image.id());
+            ownership.recordRemoval(image.id());
             LOG.info("removed the unused image {}, {} bytes", image.tags(), image.sizeBytes());
             return image.sizeBytes();
         } catch (ContainerRuntimeException used) {

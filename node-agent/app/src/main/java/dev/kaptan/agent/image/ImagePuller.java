@@ -27,7 +27,7 @@ public final class ImagePuller {
 
     private final ContainerRuntime runtime;
     private final ImagePullKeyring secrets;
-    private final PulledImageTracker pulled;
+    private final ImageOwnership ownership;
     private final ImagePullRecords records;
     private final LocalImageSource localImages;
     private final InstantSource clock;
@@ -35,12 +35,12 @@ public final class ImagePuller {
     public ImagePuller(
             ContainerRuntime runtime,
             ConfigMapAndSecretSource configSource,
-            PulledImageTracker pulled,
+            ImageOwnership ownership,
             ImagePullRecords records,
             LocalImageSource localImages,
             InstantSource clock) {
         this.localImages = localImages;
-        this.pulled = pulled;
+        this.ownership = ownership;
         this.records = records;
         this.runtime = runtime;
         this.secrets = new ImagePullKeyring(configSource);
@@ -73,7 +73,7 @@ public final class ImagePuller {
         var note = policy.equals("Always") ? "" : syncLocalImage(name, events);
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
-            pulled.recordUse(name, present);
+            ownership.recordUse(name, present);
             events.accept(
                     "Pulled",
                     "Container image \"%s\" already present on machine".formatted(name.text()));
@@ -145,7 +145,7 @@ public final class ImagePuller {
                     runtime.images().stream()
                             .collect(Collectors.toMap(Image::id, Image::tags, (a, b) -> a));
             var image = pullWithKeyring(pod, name, before.keySet());
-            pulled.recordPull(image, before.get(image.id()));
+            ownership.recordPull(image, before.get(image.id()));
             var took = Duration.between(start, clock.instant());
             events.accept(
                     "Pulled",

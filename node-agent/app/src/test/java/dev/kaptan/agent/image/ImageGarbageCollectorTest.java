@@ -43,12 +43,12 @@ class ImageGarbageCollectorTest {
     private boolean embeddedEngine;
     private Instant now = START;
     private Set<String> volumes = Set.of();
-    private PulledImageTracker pulled;
+    private ImageOwnership pulled;
     private ImageGarbageCollector collector;
 
     @BeforeEach
     void restart() {
-        pulled = new PulledImageTracker(directory.resolve("agent"), embeddedEngine);
+        pulled = new ImageOwnership(directory.resolve("agent"), embeddedEngine);
         collector =
                 new ImageGarbageCollector(
                         runtime, pulled, Duration.ofMinutes(2), () -> volumes, () -> now);

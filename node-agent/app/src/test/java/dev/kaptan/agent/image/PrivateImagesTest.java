@@ -79,7 +79,7 @@ class PrivateImagesTest {
     }
 
     private void ensure(String reference, String policy, String... names) {
-        var pulled = new PulledImageTracker(directory, false);
+        var pulled = new ImageOwnership(directory, false);
         var records = new ImagePullRecords(runtime, directory);
         var image =
                 new ImagePuller(

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.agent.image.ImageOwnership;
 import dev.kaptan.agent.image.ImagePullException;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.LocalImageSource;
-import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.agent.testing.EmptyConfigSource;
 import dev.kaptan.agent.testing.TestLayerBuilder;
@@ -53,7 +53,7 @@ class ImageVolumeStoreTest {
                 new ImagePuller(
                         runtime,
                         new EmptyConfigSource(),
-                        new PulledImageTracker(directory, false),
+                        new ImageOwnership(directory, false),
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
                         LocalImageSource.NONE,
                         InstantSource.system());

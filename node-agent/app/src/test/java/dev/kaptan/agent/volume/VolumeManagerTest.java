@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.agent.csi.CsiNodeFixture;
+import dev.kaptan.agent.image.ImageOwnership;
 import dev.kaptan.agent.image.ImagePullRecords;
 import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.image.LocalImageSource;
-import dev.kaptan.agent.image.PulledImageTracker;
 import dev.kaptan.agent.node.HostMemory;
 import dev.kaptan.agent.reference.ConfigMapAndSecretSource;
 import dev.kaptan.agent.reference.PodAddresses;
@@ -100,7 +100,7 @@ class VolumeManagerTest {
         var runtime =
                 new InMemoryContainerRuntime(
                         Clock.systemUTC(), spec -> SimulatedBehavior.runsForever());
-        var pulled = new PulledImageTracker(data, false);
+        var pulled = new ImageOwnership(data, false);
         return new ImageVolumeStore(
                 runtime,
                 new ImagePuller(

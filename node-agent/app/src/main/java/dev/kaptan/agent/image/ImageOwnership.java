@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * that it pulled, and the local builds that its Pods ran before they ran another one of that
  * repository.
  */
-public final class PulledImageTracker {
+public final class ImageOwnership {
     /** The prefix of a key that names a repository. Its values are an image's ID and tags. */
     private static final String LAST_RUN = "last-run/";
 
@@ -43,7 +43,7 @@ public final class PulledImageTracker {
     /**
      * @param nodeDirectory the directory that stores the record
      */
-    public PulledImageTracker(Path nodeDirectory, boolean embeddedEngine) {
+    public ImageOwnership(Path nodeDirectory, boolean embeddedEngine) {
         this.file = nodeDirectory.resolve("pulled-images");
         this.embeddedEngine = embeddedEngine;
         this.references = read(file);
