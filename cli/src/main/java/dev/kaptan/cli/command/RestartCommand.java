@@ -6,12 +6,14 @@ import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.lifecycle.ClusterHandle;
 import dev.kaptan.cli.lifecycle.ClusterLauncher;
 import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.lifecycle.ClusterStopper;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Stops and starts a cluster or a joined node while its Pods keep running. */
@@ -53,7 +55,26 @@ final class RestartCommand implements Callable<Integer> {
             return 0;
         }
         new ClusterStopper(cluster).stop(System.out::println);
-        return options.start(role, _ -> "Kaptan has restarted.");
+        return start(cluster, role);
+    }
+
+    /** Most options are checked only by the start, so a mistake must not leave the cluster down. */
+    private int start(ClusterHandle cluster, ClusterProcessRole role)
+            throws IOException, InterruptedException {
+        try {
+            return options.start(role, _ -> "Kaptan has restarted.");
+        } catch (IllegalArgumentException rejected) {
+            if (options.settings().isEmpty() || options.isForeground()) {
+                throw rejected;
+            }
+            System.err.println(ErrorMessageFormatter.of(rejected));
+            if (cluster.state().phase() != ClusterState.Phase.RUNNING) {
+                System.out.println("Starting with the previous options");
+                new ClusterStopper(cluster).stop(System.out::println);
+                new ClusterLauncher(cluster, System.out).start(role, List.of());
+            }
+            return 1;
+        }
     }
 
     private void requireApplicableOptions(ClusterHandle cluster) {

@@ -39,6 +39,7 @@ class RestartIT {
 
             restartsAfterACrash(cluster);
             keepsANodeWithABarePod(cluster);
+            aRejectedOptionLeavesTheClusterRunning(cluster);
             cluster.get("delete", "pod", "bare", "--grace-period=1");
             removesANode(cluster);
         }
@@ -76,10 +77,16 @@ class RestartIT {
         assertThat(cluster.plainLauncher("status").orThrow()).doesNotContain("restarts");
     }
 
-    private static void removesANode(TestCluster cluster) {
-        cluster.plainLauncher("down").orThrow();
+    private static void aRejectedOptionLeavesTheClusterRunning(TestCluster cluster) {
+        var rejected = cluster.plainLauncher("restart", "--service-cidr", "192.168.77.0/24");
 
-        assertThat(cluster.plainLauncher("up", "--nodes", "1").orThrow())
+        assertThat(rejected.exitCode()).isEqualTo(1);
+        assertThat(rejected.errors()).contains("service-cidr");
+        assertThat(rejected.output()).contains("previous options", "2 of 2 nodes ready");
+    }
+
+    private static void removesANode(TestCluster cluster) {
+        assertThat(cluster.plainLauncher("restart", "--nodes", "1").orThrow())
                 .contains("1 of 1 nodes ready", "drained and removed: node-2");
 
         cluster.get("rollout", "status", "deployment/web", "--timeout=150s");
