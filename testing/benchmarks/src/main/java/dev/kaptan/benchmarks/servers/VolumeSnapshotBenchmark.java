@@ -24,8 +24,10 @@ public final class VolumeSnapshotBenchmark implements Benchmark {
 
     private static final String MANIFEST =
             """
-            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
-             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Gi}}}}
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Gi}}}
             ---
             apiVersion: v1
             kind: Pod
