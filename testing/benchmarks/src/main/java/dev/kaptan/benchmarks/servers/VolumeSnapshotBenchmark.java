@@ -37,7 +37,7 @@ public final class VolumeSnapshotBenchmark implements Benchmark {
               initContainers:
               - name: fill
                 image: busybox:1.36
-                command: [sh, -c, "cd /data; head -c %d /dev/urandom | split -a 4 -b %d"]
+                command: [sh, -c, "for i in $(seq %d); do dd if=/dev/urandom of=/data/$i bs=%d count=1; done"]
                 volumeMounts: [{name: data, mountPath: /data}]
               containers:
               - name: clock
@@ -65,7 +65,7 @@ public final class VolumeSnapshotBenchmark implements Benchmark {
             long bytes = megabytes * 1_000_000;
             var manifest =
                     Files.writeString(
-                            work.resolve("pod.yaml"), MANIFEST.formatted(bytes, bytes / files));
+                            work.resolve("pod.yaml"), MANIFEST.formatted(files, bytes / files));
             kubectl(launcher, "apply", "-f", manifest.toString());
             kubectl(launcher, "wait", "--for=condition=Ready", "pod/clock", "--timeout=10m");
             var volume = kubectl(launcher, "get", "pv", "-o=jsonpath={..local.path}");
