@@ -34,11 +34,13 @@
     <module>libraries/support</module>
     <module>libraries/api-model-generator</module>
     <module>libraries/api-model</module>
+    <module>libraries/plugin-api</module>
     <module>libraries/cel</module>
     <module>libraries/protocols/etcd</module>
     <module>libraries/protocols/cri</module>
     <module>libraries/protocols/csi</module>
     <module>api-gateway/engine</module>
+    <module>api-gateway/http</module>
     <module>libraries/client</module>
     <module>state-service/app</module>
     <module>state-service/postgresql</module>
@@ -52,6 +54,8 @@
     <module>node-agent/runtime</module>
     <module>node-agent/network</module>
     <module>node-agent/app</module>
+    <module>cluster/core</module>
+    <module>cluster/standalone</module>
     <module>junit/testcontainers</module>
     <module>junit/api</module>
     <module>junit/runtime</module>
@@ -287,6 +291,26 @@
       <dependency>
         <groupId>dev.kaptan</groupId>
         <artifactId>kaptan-node-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-plugin-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-api-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kaptan</groupId>
+        <artifactId>kaptan-standalone</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,18 +19,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-support</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-state-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-state-tools</artifactId>
-    </dependency>
     <!-- Copied to a separate folder, for stores that run on PostgreSQL. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -39,19 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-gateway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-scheduler-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-controller-service</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-node-agent</artifactId>
+      <artifactId>kaptan-standalone</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
@@ -181,7 +157,7 @@
         </dependency>
         <dependency>
           <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-api-engine</artifactId>
+          <artifactId>kaptan-standalone</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

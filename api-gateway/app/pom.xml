@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-engine</artifactId>
+      <artifactId>kaptan-api-http</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

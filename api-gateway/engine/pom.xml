@@ -29,6 +29,14 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-plugin-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>

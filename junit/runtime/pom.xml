@@ -25,70 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-engine</artifactId>
-    </dependency>
-    <!-- The plain Java parts of the services, without Spring, gRPC and Docker. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.micrometer</groupId>
-          <artifactId>micrometer-registry-prometheus</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-controller-service</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-scheduler-service</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>dev.kaptan</groupId>
-          <artifactId>kaptan-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-node-agent</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-container-runtime</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.jetty.websocket</groupId>
-      <artifactId>jetty-websocket-jetty-server</artifactId>
+      <artifactId>kaptan-cluster</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -24,6 +24,10 @@
       <artifactId>kaptan-support</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kaptan</groupId>
+      <artifactId>kaptan-plugin-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
     </dependency>

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.permissions.RbacSnapshot;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;

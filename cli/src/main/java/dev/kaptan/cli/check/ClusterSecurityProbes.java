@@ -3,8 +3,8 @@ package dev.kaptan.cli.check;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
 import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -1,14 +1,14 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.cluster.ClusterProcess;
-import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ListenPortChecker;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.engine.NodeEngine;
 import dev.kaptan.helpers.net.Ipv4Address;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ListenPortChecker;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
 import dev.kaptan.state.client.StoreWarmup;
 
 import picocli.CommandLine.Command;

@@ -1,15 +1,15 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ManifestsOptionHandler;
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.install.JvmCommandLineBuilder;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.BootService;
-import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.install.JvmCommandLineBuilder;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.platform.BootService;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.process.ManifestsOptionHandler;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,10 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.EtcdOptions;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.store.BackupArchive;
-import dev.kaptan.cli.store.BackupEncryptionKeys;
-import dev.kaptan.cli.store.StoreOptions;
-import dev.kaptan.cli.volumes.VolumeData;
+import dev.kaptan.standalone.config.EtcdOptions;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.store.BackupArchive;
+import dev.kaptan.standalone.store.BackupEncryptionKeys;
+import dev.kaptan.standalone.volumes.VolumeData;
 import dev.kaptan.state.backup.BackupFile;
 import dev.kaptan.state.client.StoreBackup;
 import dev.kaptan.state.client.StoreClient;

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.container.NodeImageBuilder;
-import dev.kaptan.cli.engine.DockerEndpointFinder;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.install.Installation;
 import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.standalone.container.NodeImageBuilder;
+import dev.kaptan.standalone.engine.DockerEndpointFinder;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.install.Installation;
 
 import picocli.CommandLine.Command;
 

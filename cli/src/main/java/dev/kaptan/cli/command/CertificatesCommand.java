@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.pki.ClusterRootKeys;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.pki.ClusterRootKeys;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,18 +1,18 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.check.CheckInput;
 import dev.kaptan.cli.check.CisBenchmarkFinding;
 import dev.kaptan.cli.check.ClusterObjects;
 import dev.kaptan.cli.check.ClusterSecurityProbes;
 import dev.kaptan.cli.check.SecurityReport;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ComponentArguments;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.output.TextTable;
-import dev.kaptan.cli.store.EtcdStoreFactory;
-import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.text.TextTable;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.store.EtcdStoreFactory;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

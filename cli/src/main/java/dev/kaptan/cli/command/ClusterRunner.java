@@ -1,24 +1,24 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.UiLoginLinkFactory;
-import dev.kaptan.cli.cluster.ClusterProcess;
-import dev.kaptan.cli.cluster.ClusterReadiness;
-import dev.kaptan.cli.cluster.ManifestsOptionHandler;
-import dev.kaptan.cli.cluster.PodNetworkModePublisher;
-import dev.kaptan.cli.cluster.SurplusNodeRemover;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.manifests.ManifestReconciler;
-import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.cli.pki.ClusterRootKeys;
-import dev.kaptan.cli.platform.NodeContainerEnvironment;
-import dev.kaptan.cli.platform.Platform;
-import dev.kaptan.cli.publish.PortPublisher;
-import dev.kaptan.cli.supervisor.SupervisorClient;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.network.route.PodNetworkMode;
+import dev.kaptan.standalone.api.UiLoginLinkFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.manifests.ManifestReconciler;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.pki.ClusterRootKeys;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.process.ClusterReadiness;
+import dev.kaptan.standalone.process.ManifestsOptionHandler;
+import dev.kaptan.standalone.process.PodNetworkModePublisher;
+import dev.kaptan.standalone.process.SurplusNodeRemover;
+import dev.kaptan.standalone.publish.PortPublisher;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.store.StoreSnapshotRepository;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.store.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

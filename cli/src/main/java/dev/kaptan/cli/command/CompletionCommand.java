@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.platform.ShellQuoting;
+import dev.kaptan.standalone.platform.ShellQuoting;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.container.ContainerCluster;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.container.ContainerCluster;
 
 import org.jspecify.annotations.Nullable;
 

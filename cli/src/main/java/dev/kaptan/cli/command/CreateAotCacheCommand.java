@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.install.AotCache;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.standalone.install.AotCache;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.platform.Platform;
 
 import picocli.CommandLine.Command;
 

@@ -1,17 +1,17 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.EtcdOptions;
-import dev.kaptan.cli.config.ListenPortChecker;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
 import dev.kaptan.cli.doctor.DoctorChecks;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.DoctorReportPrinter;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.EtcdOptions;
+import dev.kaptan.standalone.config.ListenPortChecker;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.platform.DoctorReportPrinter;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
-import dev.kaptan.cli.datadir.DataDirectory;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.engine.StoppedNodeCleaner;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.concurrent.Futures;
+import dev.kaptan.standalone.datadir.DataDirectory;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterStopper;
+import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.runtime.embedded.EngineUpdater;
+import dev.kaptan.standalone.engine.EngineSelector;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.ShellQuoting;
-import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.platform.ShellQuoting;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,8 +2,8 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.envtest.EnvtestAssets;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.platform.UserDirectories;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.jspecify.annotations.Nullable;
 

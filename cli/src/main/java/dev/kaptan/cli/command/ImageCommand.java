@@ -1,12 +1,12 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.engine.ClusterImages;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.output.TextTable;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.standalone.engine.ClusterImages;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,23 +1,23 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ApiServerDiscovery;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.config.JoinedNodeArguments;
-import dev.kaptan.cli.datadir.DataDirectory;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.join.CaCertHash;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.join.ControlPlaneJoinData;
-import dev.kaptan.cli.join.JoinedNodeConfig;
-import dev.kaptan.cli.join.NodeJoiner;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.pki.NodeCredentials;
-import dev.kaptan.cli.platform.Platform;
+import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.service.HostName;
 import dev.kaptan.service.bootstrap.BootstrapToken;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.JoinedNodeArguments;
+import dev.kaptan.standalone.datadir.DataDirectory;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.join.CaCertHash;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.join.ControlPlaneJoinData;
+import dev.kaptan.standalone.join.JoinedNodeConfig;
+import dev.kaptan.standalone.join.NodeJoiner;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.pki.NodeCredentials;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.process.ApiServerDiscovery;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,8 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.audit.AuditCommand;
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.pki.PkiCommand;
-import dev.kaptan.cli.startup.InterruptNotice;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.startup.InterruptNotice;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.kubeconfig.UserKubeconfig;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.UserDirectories;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.kubeconfig.UserKubeconfig;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.ExternalPrograms;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.container.ContainerCluster;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.output.TextTable;
+import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 
 import picocli.CommandLine.Command;
 

@@ -1,9 +1,9 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.lifecycle.CtrCommandLineBuilder;
-import dev.kaptan.cli.platform.ExternalPrograms;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.lifecycle.CtrCommandLineBuilder;
+import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

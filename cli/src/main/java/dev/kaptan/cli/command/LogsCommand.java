@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 
 import org.apache.commons.io.input.ReversedLinesFileReader;
 import org.apache.commons.io.input.Tailer;

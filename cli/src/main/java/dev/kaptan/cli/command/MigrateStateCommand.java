@@ -1,6 +1,6 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.store.EtcdctlEndpointParser;
+import dev.kaptan.standalone.store.EtcdctlEndpointParser;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreMigration;
 

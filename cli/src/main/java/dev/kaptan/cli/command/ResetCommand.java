@@ -1,24 +1,24 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.agent.volume.SafeTreeRemover;
-import dev.kaptan.cli.cluster.LeftoverServiceRulesCleaner;
-import dev.kaptan.cli.cluster.LocalStoreMemberRemover;
-import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.container.ContainerCluster;
-import dev.kaptan.cli.datadir.DataDirectory;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.engine.StoppedNodeCleaner;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.FileTrees;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
+import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.datadir.DataDirectory;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.engine.StoppedNodeCleaner;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterStopper;
+import dev.kaptan.standalone.process.LeftoverServiceRulesCleaner;
+import dev.kaptan.standalone.process.LocalStoreMemberRemover;
 
 import org.jspecify.annotations.Nullable;
 

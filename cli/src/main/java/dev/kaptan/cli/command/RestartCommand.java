@@ -1,13 +1,13 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.container.ContainerCluster;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterState;
-import dev.kaptan.cli.lifecycle.ClusterStopper;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.lifecycle.ClusterState;
+import dev.kaptan.standalone.lifecycle.ClusterStopper;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

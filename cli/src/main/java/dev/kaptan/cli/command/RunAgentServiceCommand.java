@@ -2,15 +2,15 @@ package dev.kaptan.cli.command;
 
 import dev.kaptan.agent.AgentApplication;
 import dev.kaptan.agent.boot.config.AgentProperties;
-import dev.kaptan.cli.cluster.ContainerEngineStarter;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.platform.NodeContainerEnvironment;
-import dev.kaptan.cli.publish.PortPublisher;
-import dev.kaptan.cli.startup.StopSignal;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.service.HeapShrinker;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.process.ContainerEngineStarter;
+import dev.kaptan.standalone.publish.PortPublisher;
+import dev.kaptan.standalone.startup.StopSignal;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

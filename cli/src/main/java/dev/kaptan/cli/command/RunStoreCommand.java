@@ -1,17 +1,17 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.cluster.ClusterProcess;
-import dev.kaptan.cli.cluster.ExistingClusterCheck;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.config.StoreTopology;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
+import dev.kaptan.standalone.config.StoreTopology;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.process.ExistingClusterCheck;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -3,12 +3,11 @@ package dev.kaptan.cli.command;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
 import dev.kaptan.api.engine.storage.encryption.StorageReencryptor;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.pki.EncryptionKeyFile;
-import dev.kaptan.cli.store.EtcdStoreFactory;
-import dev.kaptan.cli.store.StoreOptions;
 import dev.kaptan.gateway.etcd.EtcdStore;
 import dev.kaptan.gateway.kms.KmsPluginPool;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.store.EtcdStoreFactory;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,13 +1,13 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.datadir.DataDirectory;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.platform.Platform;
-import dev.kaptan.cli.store.StoreSnapshotRepository;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.standalone.datadir.DataDirectory;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.store.StoreSnapshotRepository;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

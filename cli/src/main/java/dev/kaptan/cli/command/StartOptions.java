@@ -1,16 +1,16 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.lifecycle.ClusterStopper;
-import dev.kaptan.cli.startup.StopSignal;
-import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.lifecycle.ClusterStopper;
+import dev.kaptan.standalone.startup.StopSignal;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;

@@ -1,12 +1,11 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.join.JoinedNodeConfig;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterState;
 import dev.kaptan.cli.output.MemberTable;
 import dev.kaptan.cli.status.StatusReport;
-import dev.kaptan.cli.store.StoreOptions;
+import dev.kaptan.standalone.join.JoinedNodeConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.lifecycle.ClusterState;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreStatusReport;
 

@@ -1,21 +1,21 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ServiceCidrAllocator;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.join.BootstrapResourceCreator;
-import dev.kaptan.cli.join.CaCertHash;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
-import dev.kaptan.cli.members.StoreMembershipClient;
-import dev.kaptan.cli.pki.ControlPlaneKeys;
-import dev.kaptan.cli.store.StoreEndpointsFile;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.service.bootstrap.BootstrapToken;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ServiceCidrAllocator;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.join.BootstrapResourceCreator;
+import dev.kaptan.standalone.join.CaCertHash;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.members.StoreMembershipClient;
+import dev.kaptan.standalone.pki.ControlPlaneKeys;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

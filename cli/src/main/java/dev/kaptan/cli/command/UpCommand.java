@@ -1,17 +1,17 @@
 package dev.kaptan.cli.command;
 
-import dev.kaptan.cli.config.ConfigFlags;
-import dev.kaptan.cli.container.ContainerCluster;
-import dev.kaptan.cli.container.OuterEngineSelector;
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.lifecycle.ClusterLauncher;
-import dev.kaptan.cli.lifecycle.ClusterProcessRole;
-import dev.kaptan.cli.lifecycle.ClusterState;
-import dev.kaptan.cli.startup.StopSignal;
-import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.container.ContainerCluster;
+import dev.kaptan.standalone.container.OuterEngineSelector;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.lifecycle.ClusterLauncher;
+import dev.kaptan.standalone.lifecycle.ClusterProcessRole;
+import dev.kaptan.standalone.lifecycle.ClusterState;
+import dev.kaptan.standalone.startup.StopSignal;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.kaptan.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.lifecycle.ClusterSelectionOptions;
+import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.standalone.api.ApiClientFactory;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 

@@ -1,17 +1,17 @@
 package dev.kaptan.cli.doctor;
 
-import dev.kaptan.cli.config.AdvertiseAddressChecker;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.engine.DockerEndpointFinder;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.platform.DoctorReportPrinter;
-import dev.kaptan.cli.platform.NodeContainerEnvironment;
-import dev.kaptan.cli.platform.Platform;
-import dev.kaptan.cli.platform.UserDirectories;
+import dev.kaptan.standalone.config.AdvertiseAddressChecker;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.DockerEndpointFinder;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.platform.DoctorReportPrinter;
+import dev.kaptan.standalone.platform.NodeContainerEnvironment;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import java.io.IOException;
 import java.nio.file.Files;

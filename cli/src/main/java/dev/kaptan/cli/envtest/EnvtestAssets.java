@@ -1,11 +1,11 @@
 package dev.kaptan.cli.envtest;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.install.JvmCommandLineBuilder;
-import dev.kaptan.cli.platform.ShellQuoting;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.install.JvmCommandLineBuilder;
+import dev.kaptan.standalone.platform.ShellQuoting;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

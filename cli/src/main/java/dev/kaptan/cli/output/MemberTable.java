@@ -1,5 +1,6 @@
 package dev.kaptan.cli.output;
 
+import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.state.client.StoreStatusReport.MemberReport;
 
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.kaptan.cli.status;
 
-import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.cluster.ClusterReadiness;
-import dev.kaptan.cli.cluster.ManifestsOptionHandler;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.datadir.DiskReserve;
 import dev.kaptan.cli.output.MemberTable;
-import dev.kaptan.cli.pki.ClusterRootKeys;
-import dev.kaptan.cli.store.StoreEndpointsFile;
-import dev.kaptan.cli.supervisor.RestartHistory;
 import dev.kaptan.service.RootCause;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DiskReserve;
+import dev.kaptan.standalone.pki.ClusterRootKeys;
+import dev.kaptan.standalone.process.ClusterReadiness;
+import dev.kaptan.standalone.process.ManifestsOptionHandler;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
+import dev.kaptan.standalone.supervisor.RestartHistory;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreStatusReport;
 import dev.kaptan.state.client.StoreStatusReport.MemberReport;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 import dev.kaptan.cli.permissions.RbacSnapshot;
-import dev.kaptan.cli.pki.CertificateSubjects;
-import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;

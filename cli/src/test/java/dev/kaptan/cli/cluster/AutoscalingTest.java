@@ -4,8 +4,8 @@ import static dev.kaptan.cli.cluster.InMemoryCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.pki.TestCredentials;
 import dev.kaptan.runtime.memory.ContainerScript;
+import dev.kaptan.standalone.pki.TestCredentials;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

@@ -2,7 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.pki.TestCredentials;
+import dev.kaptan.standalone.pki.TestCredentials;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

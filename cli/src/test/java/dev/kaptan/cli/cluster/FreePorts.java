@@ -1,9 +1,9 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ListenPortChecker;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.engine.NodeEngine;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ListenPortChecker;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.engine.NodeEngine;
 
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,13 +1,6 @@
 package dev.kaptan.cli.cluster;
 
 import dev.kaptan.agent.boot.AgentConfiguration;
-import dev.kaptan.cli.api.ApiClientFactory;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ComponentArguments;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.pki.CertificateSubjects;
-import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.controller.ControllerApplication;
 import dev.kaptan.gateway.GatewayApplication;
@@ -15,6 +8,14 @@ import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.runtime.memory.InMemoryContainerRuntime;
 import dev.kaptan.scheduler.SchedulerApplication;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.process.StandaloneCluster;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

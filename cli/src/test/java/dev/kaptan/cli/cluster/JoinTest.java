@@ -3,16 +3,16 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.join.BootstrapResourceCreator;
-import dev.kaptan.cli.join.CaCertHash;
-import dev.kaptan.cli.join.JoinException;
-import dev.kaptan.cli.join.NodeJoiner;
-import dev.kaptan.cli.join.TokenDiscovery;
-import dev.kaptan.cli.pki.ControlPlaneKeys;
-import dev.kaptan.cli.pki.NodeCredentials;
-import dev.kaptan.cli.pki.NodeCredentials.CertificateUsage;
 import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.service.bootstrap.BootstrapToken;
+import dev.kaptan.standalone.join.BootstrapResourceCreator;
+import dev.kaptan.standalone.join.CaCertHash;
+import dev.kaptan.standalone.join.JoinException;
+import dev.kaptan.standalone.join.NodeJoiner;
+import dev.kaptan.standalone.join.TokenDiscovery;
+import dev.kaptan.standalone.pki.ControlPlaneKeys;
+import dev.kaptan.standalone.pki.NodeCredentials;
+import dev.kaptan.standalone.pki.NodeCredentials.CertificateUsage;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
 

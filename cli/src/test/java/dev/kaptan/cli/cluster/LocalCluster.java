@@ -1,13 +1,14 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.command.RunClusterCommand;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.control.ControlSocket;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.engine.EngineSelector;
-import dev.kaptan.cli.supervisor.SupervisorClient;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.control.ControlSocket;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.process.ClusterProcess;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -3,7 +3,8 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.cli.manifests.ManifestReconciler;
+import dev.kaptan.standalone.manifests.ManifestReconciler;
+import dev.kaptan.standalone.process.ManifestsOptionHandler;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

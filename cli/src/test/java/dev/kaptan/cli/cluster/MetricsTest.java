@@ -2,7 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.config.ComponentArguments;
+import dev.kaptan.standalone.config.ComponentArguments;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.Config;

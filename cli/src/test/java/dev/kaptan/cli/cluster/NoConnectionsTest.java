@@ -2,11 +2,12 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.api.ApiServerLivenessCheck;
-import dev.kaptan.cli.api.UiLoginLinkFactory;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.engine.EngineSelector;
+import dev.kaptan.standalone.api.ApiServerLivenessCheck;
+import dev.kaptan.standalone.api.UiLoginLinkFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.process.ClusterProcess;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 

@@ -3,18 +3,18 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
-import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.cli.command.BackupCommand;
 import dev.kaptan.cli.command.SecretsCommand;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ComponentArguments;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.pki.CertificateSubjects;
-import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.cli.store.BackupEncryptionKeys;
-import dev.kaptan.cli.store.StoreEndpointsFile;
 import dev.kaptan.gateway.GatewayApplication;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.store.BackupEncryptionKeys;
+import dev.kaptan.standalone.store.StoreEndpointsFile;
 import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.node.StateNode;
 

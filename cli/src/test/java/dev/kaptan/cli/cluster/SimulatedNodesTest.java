@@ -2,9 +2,9 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.datadir.ClusterMetadata;
 import dev.kaptan.cli.status.StatusReport;
-import dev.kaptan.cli.supervisor.RestartHistory;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.supervisor.RestartHistory;
 
 import io.fabric8.kubernetes.api.model.Pod;
 

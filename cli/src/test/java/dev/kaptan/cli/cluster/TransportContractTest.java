@@ -4,13 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
-import dev.kaptan.cli.config.ClusterOptions;
-import dev.kaptan.cli.config.ComponentArguments;
-import dev.kaptan.cli.config.ServiceNetwork;
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.pki.CertificateSubjects;
-import dev.kaptan.cli.pki.ClusterPki;
 import dev.kaptan.client.cache.InformerCaches;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
@@ -19,6 +12,13 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.standalone.pki.ClusterPki;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.cli.config.ComponentArguments;
+import dev.kaptan.standalone.config.ComponentArguments;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.engine.EngineSelector;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.engine.EngineSelector;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

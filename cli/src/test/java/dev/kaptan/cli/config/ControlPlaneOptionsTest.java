@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.cli.cluster.ControlPlaneExpansionCheck;
 import dev.kaptan.cli.command.RunClusterCommand;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.join.ControlPlaneConfig;
-import dev.kaptan.cli.join.ControlPlaneJoinData;
-import dev.kaptan.cli.pki.ClusterPki;
-import dev.kaptan.cli.pki.ControlPlaneKeys;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.join.ControlPlaneJoinData;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.pki.ControlPlaneKeys;
+import dev.kaptan.standalone.process.ControlPlaneExpansionCheck;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.engine.NodeEngine;
-import dev.kaptan.cli.pki.ClusterPki;
+import dev.kaptan.cli.options.ConfigFlags;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.pki.ClusterPki;
 
 import org.junit.jupiter.api.Test;
 

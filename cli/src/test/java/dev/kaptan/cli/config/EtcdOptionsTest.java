@@ -3,7 +3,9 @@ package dev.kaptan.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.kaptan.cli.datadir.ClusterConfig;
+import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.standalone.config.EtcdOptions;
+import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.state.client.StoreEndpoints;
 
 import org.jspecify.annotations.Nullable;

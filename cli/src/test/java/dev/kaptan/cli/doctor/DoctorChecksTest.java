@@ -2,13 +2,13 @@ package dev.kaptan.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.datadir.ClusterConfig;
-import dev.kaptan.cli.datadir.ClusterSetting;
-import dev.kaptan.cli.datadir.ConfigFile;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.lifecycle.ClusterHandle;
-import dev.kaptan.cli.platform.DoctorReportPrinter;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.lifecycle.ClusterHandle;
+import dev.kaptan.standalone.platform.DoctorReportPrinter;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

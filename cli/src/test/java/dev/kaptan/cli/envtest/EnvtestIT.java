@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.cli.install.Installation;
-import dev.kaptan.cli.platform.ExternalPrograms;
+import dev.kaptan.standalone.install.Installation;
+import dev.kaptan.standalone.platform.ExternalPrograms;
 
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;

@@ -3,8 +3,8 @@ package dev.kaptan.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kaptan.cli.datadir.DataDirectoryLayout;
-import dev.kaptan.cli.datadir.DataDirectoryMarker;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.testing.ExternalCommand;
 
 import org.junit.jupiter.api.Test;

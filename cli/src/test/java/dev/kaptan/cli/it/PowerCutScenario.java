@@ -2,8 +2,8 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.api.ApiClientFactory;
 import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.testing.ExternalCommand;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;

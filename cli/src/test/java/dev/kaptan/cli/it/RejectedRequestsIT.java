@@ -2,7 +2,7 @@ package dev.kaptan.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.pki.TestCredentials;
+import dev.kaptan.standalone.pki.TestCredentials;
 import dev.kaptan.testing.ExternalCommand;
 
 import io.fabric8.kubernetes.client.Config;

@@ -8,8 +8,9 @@ import dev.kaptan.cli.cluster.LocalCluster;
 import dev.kaptan.cli.command.RestoreCommand;
 import dev.kaptan.cli.command.SecretsCommand;
 import dev.kaptan.cli.command.SnapshotCommand;
-import dev.kaptan.cli.datadir.ClusterMetadata;
-import dev.kaptan.cli.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.pki.EncryptionKeyFile;
+import dev.kaptan.standalone.store.StoreSnapshotRepository;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

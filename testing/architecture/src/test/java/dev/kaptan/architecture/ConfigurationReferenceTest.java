@@ -2,7 +2,7 @@ package dev.kaptan.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.cli.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.junit.jupiter.api.Test;
 

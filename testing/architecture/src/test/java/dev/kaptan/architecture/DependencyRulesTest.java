@@ -43,7 +43,7 @@ class DependencyRulesTest {
         "dev.kaptan.gateway.etcd..",
         "dev.kaptan.etcd..",
         "dev.kaptan.robustness..",
-        "dev.kaptan.cli.members..",
+        "dev.kaptan.standalone.members..",
         "dev.kaptan.benchmarks.."
     };
 
@@ -289,7 +289,7 @@ class DependencyRulesTest {
     @Test
     void onlyThePlatformPortKnowsItsImplementations() {
         noClasses()
-                .that(not(resideInAPackage("dev.kaptan.cli.platform")))
+                .that(not(resideInAPackage("dev.kaptan.standalone.platform")))
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(LinuxPlatform|BsdPlatform|PosixPlatform|SystemdService)")

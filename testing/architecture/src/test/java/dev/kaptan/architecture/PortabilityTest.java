@@ -7,13 +7,17 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Keeps the CLI and the build usable on other hosts. */
 class PortabilityTest {
 
-    private static final Path CLI = SourceTree.ROOT.resolve("cli/src/main/java/dev/kaptan/cli");
+    private static final List<Path> COMMAND_SOURCES =
+            List.of(
+                    SourceTree.ROOT.resolve("cli/src/main/java"),
+                    SourceTree.ROOT.resolve("cluster/standalone/src/main/java"));
 
     private static final Pattern LINUX_ONLY =
             Pattern.compile(
@@ -25,8 +29,9 @@ class PortabilityTest {
     void onlyThePlatformPackageUsesLinuxPathsProgramsOrSystemCalls() throws IOException {
         var packages = new TreeSet<String>();
         for (var file : SourceTree.mainFiles()) {
-            if (file.startsWith(CLI) && LINUX_ONLY.matcher(Files.readString(file)).find()) {
-                packages.add(CLI.relativize(file.getParent()).toString());
+            if (COMMAND_SOURCES.stream().anyMatch(file::startsWith)
+                    && LINUX_ONLY.matcher(Files.readString(file)).find()) {
+                packages.add(file.getParent().getFileName().toString());
             }
         }
         assertThat(packages).containsExactly("platform");

@@ -1,5 +1,0 @@
-/** The options of a cluster and the service properties that follow from them. */
-@NullMarked
-package dev.kaptan.cli.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package dev.kaptan.cli.options;
+
+import dev.kaptan.standalone.config.NamedClusterInitializer;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Adds a flag for each {@link ClusterSetting} to a command, and applies the specified flags to the
+ * configuration of a data directory.
+ */
+public final class ConfigFlags implements IModelTransformer {
+
+    private static final String NAME = "--name";
+
+    @Override
+    public CommandSpec transform(CommandSpec spec) {
+        addFlags(spec, EnumSet.allOf(ClusterSetting.class));
+        return spec.findOption(NAME) == null
+                ? spec.addOption(OptionSpec.builder(NAME).type(String.class).build())
+                : spec;
+    }
+
+    /** Adds a flag for each of the given settings to a command. */
+    public static CommandSpec addFlags(CommandSpec spec, Set<ClusterSetting> settings) {
+        settings.stream().sorted().forEach(setting -> spec.addOption(option(setting).build()));
+        return spec;
+    }
+
+    /**
+     * Adds hidden, ignored flags for the settings that a command does not use, so that a script can
+     * pass the same flags to every command. {@code --pod-network} is excluded, because it affects
+     * other hosts.
+     */
+    public static void addIgnoredFlags(CommandSpec spec) {
+        for (var setting : EnumSet.complementOf(EnumSet.of(ClusterSetting.POD_NETWORK))) {
+            if (spec.findOption(setting.flag()) == null) {
+                spec.addOption(option(setting).hidden(true).build());
+            }
+        }
+    }
+
+    private static OptionSpec.Builder option(ClusterSetting setting) {
+        var fallback = setting.defaultValue();
+        var option =
+                OptionSpec.builder(setting.flag())
+                        .type(String.class)
+                        .paramLabel(setting.valueLabel())
+                        .description(
+                                setting.description()
+                                        + (fallback == null ? "" : " (default " + fallback + ")"));
+        if (!setting.suggestions().isEmpty()) {
+            option.completionCandidates(setting.suggestions());
+        }
+        if (setting == ClusterSetting.DISABLE || setting == ClusterSetting.MOUNT) {
+            option.type(String[].class); // the flag can be repeated, as in k3s
+        }
+        return setting == ClusterSetting.ALLOW_EXTERNAL_TRAFFIC
+                ? option.arity("0..1").fallbackValue("true")
+                : option;
+    }
+
+    /** Returns the flags that were specified on the parsed command line. */
+    public static Map<ClusterSetting, String> specifiedFlags(CommandSpec spec) {
+        var flags = new EnumMap<ClusterSetting, String>(ClusterSetting.class);
+        for (var setting : ClusterSetting.values()) {
+            var option = spec.findOption(setting.flag());
+            Object value = option == null ? null : option.getValue();
+            if (value != null) {
+                flags.put(
+                        setting,
+                        value instanceof String[] all ? String.join(",", all) : value.toString());
+            }
+        }
+        return flags;
+    }
+
+    /**
+     * Initializes the data directory if needed, and returns its saved options with the command's
+     * flags applied. The caller saves the result once it is known to work.
+     *
+     * @param used the settings that the command uses; other flags are ignored
+     */
+    public static ClusterConfig resolve(
+            CommandSpec spec, Path dataDirectory, Set<ClusterSetting> used) throws IOException {
+        var flags = specifiedFlags(spec);
+        flags.keySet().retainAll(used);
+        DataDirectoryMarker.claim(dataDirectory);
+        String name = spec.findOption(NAME).getValue();
+        if (name != null) {
+            new NamedClusterInitializer(dataDirectory).prepare(name, flags);
+        }
+        return new ConfigFile(dataDirectory).read().with(flags);
+    }
+}

@@ -1,5 +1,0 @@
-/** Starts, grows, snapshots and connects to the store of a cluster. */
-@NullMarked
-package dev.kaptan.cli.store;
-
-import org.jspecify.annotations.NullMarked;

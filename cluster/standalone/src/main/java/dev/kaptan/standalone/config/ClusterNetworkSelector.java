@@ -1,0 +1,138 @@
+package dev.kaptan.standalone.config;
+
+import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.runtime.embedded.EmbeddedEngine;
+import dev.kaptan.runtime.host.HostNetworks;
+import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.engine.EngineSelector;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.state.client.StoreEndpoints;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Chooses the Pod CIDR and the Service CIDR of a new cluster from its options and the host's
+ * networks. An existing cluster keeps them.
+ */
+public record ClusterNetworkSelector(
+        ServiceCidrAllocator allocator, ClusterConfig config, HostNetworks host) {
+
+    private static final int ADDRESSES_PER_NODE = 256;
+
+    /**
+     * Selects the container engine, with the cluster's Pod CIDR.
+     *
+     * @throws IllegalArgumentException if the cluster cannot have the requested range
+     */
+    public NodeEngine engine() {
+        var requested = config.cidr(ClusterSetting.POD_CIDR);
+        if (requested != null) {
+            requireRoomForNodes(requested);
+        }
+        var name = config.get(ClusterSetting.ENGINE);
+        var services = config.cidr(ClusterSetting.SERVICE_CIDR);
+        var rest =
+                host.reserving(
+                        services == null
+                                ? List.of()
+                                : List.of(new ServiceNetwork(services).span()));
+        boolean isNew = !allocator.hasCluster();
+        var engine =
+                EngineSelector.of(
+                        allocator.dataDirectory(),
+                        name,
+                        place -> embeddedRange(place, isNew ? requested : null, rest));
+        if (isNew && engine instanceof NodeEngine.Docker docker) {
+            var range = dockerRange(requested, rest);
+            var text = range.equals(NodeEngine.Docker.POD_RANGE) ? null : range.toString();
+            ClusterMetadata.update(
+                    allocator.dataDirectory(), metadata -> metadata.withPodCidr(text));
+            return new NodeEngine.Docker(docker.host(), range);
+        }
+        if (requested != null && engine instanceof NodeEngine.Simulated) {
+            throw new IllegalArgumentException(
+                    "simulated nodes have no network, so they do not support --pod-cidr");
+        }
+        requirePodRange(engine);
+        return engine;
+    }
+
+    private void requireRoomForNodes(Ipv4Cidr pods) {
+        int nodes = config.number(ClusterSetting.NODES);
+        if (pods.size() / ADDRESSES_PER_NODE < nodes) {
+            throw new IllegalArgumentException(
+                    "--pod-cidr %s is too small for --nodes %d: each node takes a /24"
+                            .formatted(pods, nodes));
+        }
+    }
+
+    /** Fails if {@code --pod-cidr} names another range than the engine's. */
+    public void requirePodRange(NodeEngine engine) {
+        var requested = config.cidr(ClusterSetting.POD_CIDR);
+        if (requested != null && !requested.equals(engine.podRange())) {
+            throw cannotChange(ClusterSetting.POD_CIDR, engine.podRange());
+        }
+    }
+
+    private static Ipv4Cidr embeddedRange(
+            Path place, @Nullable Ipv4Cidr requested, HostNetworks host) {
+        if (requested != null && EmbeddedEngine.claimedPodRange(place) == null) {
+            requireFree("--pod-cidr " + requested, requested, host);
+            EmbeddedEngine.usePodRange(place, requested);
+        }
+        return EmbeddedEngine.podRange(place, host);
+    }
+
+    /** Prefers the network that all clusters on a Docker engine share, whose bridge may exist. */
+    private static Ipv4Cidr dockerRange(@Nullable Ipv4Cidr requested, HostNetworks host) {
+        var shared = NodeEngine.Docker.POD_RANGE;
+        boolean usable =
+                host.conflict(shared) == null
+                        || host.reserved().contains(new Ipv4Cidr(shared.gateway(), 32));
+        if (usable && (requested == null || requested.equals(shared))) {
+            return shared;
+        }
+        if (requested == null) {
+            return host.usable(HostNetworks.POD_CANDIDATES).stream()
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(
+                                    "no range of addresses is free for Pods: choose one with kaptan"
+                                            + " up --pod-cidr"));
+        }
+        requireFree("--pod-cidr " + requested, requested, host);
+        return requested;
+    }
+
+    /**
+     * Returns the cluster's Service ranges.
+     *
+     * @param etcd an external store, which may already contain a cluster
+     */
+    public ServiceNetwork services(NodeEngine engine, @Nullable StoreEndpoints etcd) {
+        return allocator.choose(
+                etcd,
+                config.cidr(ClusterSetting.SERVICE_CIDR),
+                host.reserving(List.of(engine.nodeRanges())));
+    }
+
+    static void requireFree(String option, Ipv4Cidr range, HostNetworks host) {
+        var conflict = host.conflict(range);
+        if (conflict != null) {
+            throw new IllegalArgumentException(
+                    "%s overlaps %s, which this host or a cluster on it uses: choose another range"
+                            .formatted(option, conflict));
+        }
+    }
+
+    static IllegalArgumentException cannotChange(ClusterSetting setting, Ipv4Cidr current) {
+        return new IllegalArgumentException(
+                "%1$s cannot be changed, and this cluster has %2$s: use %1$s none, or start over with kaptan reset"
+                        .formatted(setting.flag(), current));
+    }
+}

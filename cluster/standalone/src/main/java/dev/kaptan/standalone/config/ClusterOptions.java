@@ -1,0 +1,289 @@
+package dev.kaptan.standalone.config;
+
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.join.ControlPlaneConfig;
+import dev.kaptan.standalone.pki.ClusterPki;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.state.client.StoreEndpoints;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The options of a standalone cluster.
+ *
+ * @param dataDirectory holds all persistent data of the cluster
+ * @param port the API server's port on loopback
+ * @param statePort the loopback port of the state service's first member
+ * @param stateMembers the number of state service members: 1, 3 or 5
+ * @param nodes the number of node agents on the local container engine
+ * @param engine the container engine of the nodes
+ * @param services the Service address ranges
+ * @param etcd an external etcd; null to run the built-in store
+ * @param advertiseAddress the address at which other hosts reach the API and the nodes; null keeps
+ *     everything on loopback
+ * @param controlPlane this host's view of a multi-node control plane; null for a single control
+ *     plane node
+ * @param allowExternalTraffic whether other hosts can reach node ports, host ports, Pod IPs and
+ *     Service IPs; always the case with an {@code advertiseAddress}
+ * @param release the Kubernetes release whose API is served
+ * @param disabled the built-in components that are turned off
+ */
+public record ClusterOptions(
+        Path dataDirectory,
+        int port,
+        int statePort,
+        int stateMembers,
+        int nodes,
+        NodeEngine engine,
+        ServiceNetwork services,
+        @Nullable StoreEndpoints etcd,
+        @Nullable String advertiseAddress,
+        @Nullable ControlPlaneConfig controlPlane,
+        boolean allowExternalTraffic,
+        KubernetesRelease release,
+        Set<BuiltInComponent> disabled) {
+
+    public static final String LOOPBACK = "127.0.0.1";
+
+    public static final int DEFAULT_PORT = 6443;
+    public static final int DEFAULT_STATE_PORT = 2379;
+
+    private static final int MAX_NODES = 50;
+    private static final boolean LINUX = Platform.current().isContainerHost();
+
+    public ClusterOptions {
+        requirePort("--port", port);
+        requirePort("--state-port", statePort);
+        if (stateMembers != 1 && stateMembers != 3 && stateMembers != 5) {
+            throw new IllegalArgumentException(
+                    "--state-members must be 1, 3 or 5, not " + stateMembers);
+        }
+        if (nodes < 1 || nodes > MAX_NODES) {
+            throw new IllegalArgumentException(
+                    "--nodes must be between 1 and " + MAX_NODES + ", not " + nodes);
+        }
+        if (advertiseAddress != null && !isReachable(advertiseAddress)) {
+            throw new IllegalArgumentException(
+                    "--apiserver-advertise-address must be the IPv4 address of this host on your"
+                            + " network, such as 192.168.1.5, not "
+                            + advertiseAddress);
+        }
+        if (controlPlane != null) {
+            requireOneMember(controlPlane, port, stateMembers, nodes);
+        }
+        dataDirectory = dataDirectory.toAbsolutePath().normalize();
+        disabled = Set.copyOf(disabled);
+    }
+
+    /** Creates options for a cluster that other hosts cannot reach. */
+    public ClusterOptions(
+            Path dataDirectory,
+            int port,
+            int statePort,
+            int stateMembers,
+            int nodes,
+            NodeEngine engine,
+            ServiceNetwork services,
+            @Nullable StoreEndpoints etcd) {
+        this(
+                dataDirectory,
+                port,
+                statePort,
+                stateMembers,
+                nodes,
+                engine,
+                services,
+                etcd,
+                null,
+                null,
+                false,
+                KubernetesRelease.DEFAULT,
+                Set.of());
+    }
+
+    private static void requireOneMember(
+            ControlPlaneConfig plane, int port, int stateMembers, int nodes) {
+        if (port != plane.port()) {
+            throw new IllegalArgumentException(
+                    "the nodes of this control plane connect to each other on ports derived from --port %1$d: use --port %1$d"
+                            .formatted(plane.port()));
+        }
+        if (stateMembers > 1) {
+            throw new IllegalArgumentException(
+                    "each control plane node runs exactly one store member: omit --state-members");
+        }
+        if (nodes > 1 && plane.node() != null) {
+            throw new IllegalArgumentException("a joined host runs exactly one node: omit --nodes");
+        }
+    }
+
+    public ClusterOptions with(ControlPlaneConfig plane) {
+        return new ClusterOptions(
+                dataDirectory,
+                port,
+                statePort,
+                stateMembers,
+                nodes,
+                engine,
+                services,
+                etcd,
+                advertiseAddress,
+                plane,
+                allowExternalTraffic,
+                release,
+                disabled);
+    }
+
+    private static boolean isReachable(String address) {
+        return address.matches("\\d{1,3}(\\.\\d{1,3}){3}")
+                && !address.startsWith("127.")
+                && !address.startsWith("0.");
+    }
+
+    private static void requirePort(String option, int port) {
+        if (port < 1 || port > 65535) {
+            throw new IllegalArgumentException(
+                    option + " must be between 1 and 65535, not " + port);
+        }
+    }
+
+    ClusterOptions withPorts(int port, int statePort) {
+        return new ClusterOptions(
+                dataDirectory,
+                port,
+                statePort,
+                stateMembers,
+                nodes,
+                engine,
+                services,
+                etcd,
+                advertiseAddress,
+                controlPlane,
+                allowExternalTraffic,
+                release,
+                disabled);
+    }
+
+    public ClusterOptions withNodes(int count) {
+        return new ClusterOptions(
+                dataDirectory,
+                port,
+                statePort,
+                stateMembers,
+                count,
+                engine,
+                services,
+                etcd,
+                advertiseAddress,
+                controlPlane,
+                allowExternalTraffic,
+                release,
+                disabled);
+    }
+
+    public List<String> nodeNames() {
+        if (controlPlane != null && controlPlane.node() != null) {
+            return List.of(controlPlane.node());
+        }
+        return IntStream.rangeClosed(1, nodes).mapToObj(i -> "node-" + i).toList();
+    }
+
+    /**
+     * Returns the loopback address of a node's agent and host ports. On Linux, each node has its
+     * own address; other systems have only 127.0.0.1.
+     */
+    public String nodeAddress(int index) {
+        return nodes == 1 || !LINUX ? LOOPBACK : "127.0.0." + (index + 1);
+    }
+
+    /** Returns the address at which a node's agent is reachable. */
+    String agentAddress(int index) {
+        return advertiseAddress == null ? nodeAddress(index) : advertiseAddress;
+    }
+
+    /**
+     * Returns the address at which Pods reach a node. On a single Linux host, this is the gateway
+     * of the Pod bridge, which exists even offline and is unreachable from other hosts. Loopback
+     * would not work, because each Pod has its own.
+     */
+    public String hostAddress(int index) {
+        return advertiseAddress != null || !LINUX || engine instanceof NodeEngine.Simulated
+                ? agentAddress(index)
+                : engine.podRange().gateway().toString();
+    }
+
+    /**
+     * Returns the API address for clients and Pods on other hosts; loopback for a single-host
+     * cluster.
+     */
+    String apiAddress() {
+        return advertiseAddress == null ? LOOPBACK : advertiseAddress;
+    }
+
+    /** The address in the {@code kubernetes} EndpointSlice, at which Pods reach the API. */
+    public String apiEndpoint() {
+        return hostAddress(0);
+    }
+
+    /**
+     * Returns a node agent's port. The first agent uses the kubelet port; the others use ports
+     * above the scheduler's.
+     */
+    public int agentPort(int index) {
+        return offsetPort(index == 0 ? 10250 : 10259 + index);
+    }
+
+    /**
+     * Returns a component's upstream default port, shifted as far as the API port is from 6443, so
+     * that clusters on one host do not conflict.
+     */
+    public int offsetPort(int upstreamPort) {
+        return upstreamPort + port - DEFAULT_PORT;
+    }
+
+    /** Returns the name of the host's nftables table for the cluster in a data directory. */
+    public static String ruleTable(Path dataDirectory) {
+        return "kaptan_%08x".formatted(dataDirectory.toString().hashCode());
+    }
+
+    String ruleTable() {
+        return ruleTable(dataDirectory);
+    }
+
+    /** Returns the store members that run on this host. */
+    public List<StoreMember> storeMembers() {
+        return IntStream.range(0, stateMembers).mapToObj(i -> StoreMember.of(this, i)).toList();
+    }
+
+    /** Returns the store endpoints that the API server uses. */
+    public StoreEndpoints store(ClusterPki pki) {
+        if (etcd != null) {
+            return etcd;
+        }
+        return store(
+                storeMembers().stream().map(StoreMember::clientUrl).map(URI::create).toList(), pki);
+    }
+
+    /** Returns endpoints, with TLS settings, for the given local or remote store members. */
+    public static StoreEndpoints store(List<URI> members, ClusterPki pki) {
+        return new StoreEndpoints(
+                members,
+                new StoreEndpoints.Tls(
+                        pki.file("etcd/ca.crt"),
+                        new StoreEndpoints.ClientIdentity(
+                                pki.file("apiserver-etcd-client.crt"),
+                                pki.file("apiserver-etcd-client.key"))));
+    }
+
+    public String server() {
+        return "https://" + LOOPBACK + ":" + port;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.kaptan.standalone.config;
+
+import dev.kaptan.helpers.net.Ipv4Address;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The Service address ranges of a cluster.
+ *
+ * @param services the cluster IP range; the load balancer range is adjacent to it
+ */
+public record ServiceNetwork(Ipv4Cidr services) {
+
+    /** The default, which starts at 10.96.0.0 like kubeadm's Service CIDR. */
+    public static final ServiceNetwork DEFAULT =
+            new ServiceNetwork(Ipv4Cidr.parseSubnet("10.96.0.0/16"));
+
+    /** The store key of the {@code kubernetes} Service, which has the first IP of the range. */
+    private static final byte[] KUBERNETES_SERVICE_KEY =
+            "/registry/services/specs/default/kubernetes".getBytes(StandardCharsets.UTF_8);
+
+    private static final byte[] SERVICE_CIDR_KEY =
+            "/registry/servicecidrs/kubernetes".getBytes(StandardCharsets.UTF_8);
+
+    private static final int PREFIX = 16;
+    private static final int DNS_OFFSET = 10;
+
+    public static ServiceNetwork from(Ipv4Address first) {
+        return new ServiceNetwork(Ipv4Cidr.subnet(first, PREFIX));
+    }
+
+    /** Reads the value of a key in a store. */
+    @FunctionalInterface
+    public interface StoreReader {
+        byte @Nullable [] value(byte[] key) throws IOException;
+    }
+
+    /** Returns the ranges of the cluster in a store, or null if they cannot be determined. */
+    public static @Nullable ServiceNetwork read(StoreReader store) throws IOException {
+        var stored = store.value(SERVICE_CIDR_KEY);
+        if (stored != null && stored.length > 0 && stored[0] == '{') {
+            var cidr = JsonMapper.shared().readTree(stored).at("/spec/cidrs/0").asString("");
+            if (cidr.matches("[\\d.]+/(1[2-9]|2[0-4])")) {
+                return new ServiceNetwork(Ipv4Cidr.parse(cidr));
+            }
+        }
+        return of(store.value(KUBERNETES_SERVICE_KEY));
+    }
+
+    /**
+     * Derives the ranges from the stored JSON of the {@code kubernetes} Service. Returns null if
+     * the value is absent or cannot be parsed.
+     */
+    public static @Nullable ServiceNetwork of(byte @Nullable [] kubernetes) {
+        if (kubernetes == null || kubernetes.length == 0 || kubernetes[0] != '{') {
+            return null; // kube-apiserver writes protobuf
+        }
+        try {
+            var text = new String(kubernetes, StandardCharsets.UTF_8);
+            var service = new KubernetesSerialization().unmarshal(text, Service.class);
+            return from(Ipv4Address.parse(service.getSpec().getClusterIP()).plus(-1));
+        } catch (KubernetesClientException | IllegalArgumentException e) {
+            return null; // the IP belongs to a smaller network than ours
+        }
+    }
+
+    /** Returns the cluster IP of the Service {@code default/kubernetes}. */
+    public String apiIp() {
+        return services.first().plus(1).toString();
+    }
+
+    /** Returns the cluster IP of the Service {@code kube-system/kube-dns}. */
+    String dnsIp() {
+        return services.first().plus(DNS_OFFSET).toString();
+    }
+
+    /** Returns the range for Services of type LoadBalancer. */
+    Ipv4Cidr loadBalancerRange() {
+        return Ipv4Cidr.subnet(
+                new Ipv4Address(services.first().bits() ^ services.size()), services.prefix());
+    }
+
+    /** Returns the range whose two halves are the cluster IPs and the load balancer IPs. */
+    Ipv4Cidr span() {
+        return new Ipv4Cidr(services.first(), services.prefix() - 1);
+    }
+
+    public List<String> ranges() {
+        return List.of(services.toString(), loadBalancerRange().toString());
+    }
+}

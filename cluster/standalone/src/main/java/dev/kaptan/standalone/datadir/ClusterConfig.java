@@ -1,0 +1,105 @@
+package dev.kaptan.standalone.datadir;
+
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The options of a cluster.
+ *
+ * @param values the settings that are set; all others have their default
+ */
+public record ClusterConfig(Map<ClusterSetting, String> values) {
+
+    /** The flag value that resets a setting to its default. */
+    public static final String NONE = "none";
+
+    public static final ClusterConfig DEFAULTS = new ClusterConfig(Map.of());
+
+    private static final Set<ClusterSetting> ETCD_FILES =
+            Set.of(
+                    ClusterSetting.ETCD_CAFILE,
+                    ClusterSetting.ETCD_CERTFILE,
+                    ClusterSetting.ETCD_KEYFILE);
+
+    public ClusterConfig {
+        values = Map.copyOf(values);
+    }
+
+    /**
+     * Returns this configuration with the flags applied. Changing the etcd URLs also clears the
+     * saved etcd TLS file paths.
+     *
+     * @throws IllegalArgumentException if a value is malformed
+     */
+    public ClusterConfig with(Map<ClusterSetting, String> flags) {
+        return with(flags, Path.of(""));
+    }
+
+    public ClusterConfig with(ClusterSetting setting, Object value) {
+        return with(Map.of(setting, value.toString()));
+    }
+
+    ClusterConfig with(Map<ClusterSetting, String> flags, Path base) {
+        var merged = new HashMap<>(values);
+        var servers = flags.get(ClusterSetting.ETCD_SERVERS);
+        if (servers != null && !servers.equals(get(ClusterSetting.ETCD_SERVERS))) {
+            merged.keySet().removeAll(ETCD_FILES);
+        }
+        flags.forEach((setting, value) -> {
+            if (value.equals(NONE)) {
+                merged.remove(setting);
+            } else {
+                merged.put(setting, setting.normalize(value, base));
+            }
+        });
+        return new ClusterConfig(merged);
+    }
+
+    public boolean isSet(ClusterSetting setting) {
+        return values.containsKey(setting);
+    }
+
+    /** Returns the value or its default; null if there is neither. */
+    public @Nullable String get(ClusterSetting setting) {
+        var value = values.get(setting);
+        return value == null ? setting.defaultValue() : value;
+    }
+
+    public KubernetesRelease release() {
+        return KubernetesRelease.parse(
+                Objects.requireNonNull(get(ClusterSetting.KUBERNETES_VERSION)));
+    }
+
+    /** Returns the value of a port or count setting. */
+    public int number(ClusterSetting setting) {
+        return Integer.parseInt(Objects.requireNonNull(get(setting)));
+    }
+
+    /** Returns the absolute path of a file or directory setting; null if it is not set. */
+    public @Nullable Path path(ClusterSetting setting) {
+        var value = get(setting);
+        return value == null ? null : Path.of(value);
+    }
+
+    /** Returns the value of a CIDR setting; null if it is not set. */
+    public @Nullable Ipv4Cidr cidr(ClusterSetting setting) {
+        var value = get(setting);
+        return value == null ? null : Ipv4Cidr.parseSubnet(value);
+    }
+
+    /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */
+    public List<Path> mounts() {
+        var value = get(ClusterSetting.MOUNT);
+        return value == null ? List.of() : Stream.of(value.split(",")).map(Path::of).toList();
+    }
+}

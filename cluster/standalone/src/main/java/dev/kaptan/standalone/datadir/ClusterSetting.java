@@ -1,0 +1,171 @@
+package dev.kaptan.standalone.datadir;
+
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.helpers.net.Ipv4Cidr;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An option of {@code kaptan up} that is saved in the data directory. */
+public enum ClusterSetting {
+    PORT("6443", "Port of the API server"),
+    STATE_PORT("2379", "Port of the etcd-compatible store"),
+    STATE_MEMBERS("1", "Number of store members: 1, 3 or 5"),
+    NODES("1", "Number of nodes on this host. Lowering it drains and removes the last nodes"),
+    KUBERNETES_VERSION(
+            KubernetesRelease.DEFAULT.toString(),
+            "Kubernetes release whose API is served: "
+                    + String.join(", ", KubernetesRelease.versions())),
+    ENGINE(null, "docker, embedded, container, simulated or the address of a Docker engine"),
+    MOUNT(null, "Directories to share with a cluster in a container, for hostPath volumes"),
+    MEMORY(null, "Heap limit, such as 2Gi. The default is a quarter of the host's memory"),
+    APISERVER_ADVERTISE_ADDRESS(null, "Address at which other hosts reach this one"),
+    ALLOW_EXTERNAL_TRAFFIC(null, "If true, other hosts can reach node ports, Pods and Services"),
+    POD_CIDR(
+            null,
+            "Range of Pod IPs of a new cluster. The default is one that the host does not use"),
+    SERVICE_CIDR(
+            null, "Range of Service IPs of a new cluster. LoadBalancers get the adjacent range"),
+    POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
+    DISABLE(null, "Built-in components to turn off: " + String.join(", ", BuiltInComponent.keys())),
+    MANIFESTS(null, "Directory of manifests to keep the cluster in sync with"),
+    ETCD_SERVERS(null, "URLs of an external etcd to use instead of the built-in store"),
+    ETCD_CAFILE(null, "CA certificate of the external etcd"),
+    ETCD_CERTFILE(null, "Client certificate for the external etcd"),
+    ETCD_KEYFILE(null, "Client key for the external etcd"),
+    LOGGING_FORMAT(null, "text, or json for one object per line");
+
+    /** The blocks of RFC 1918, RFC 6598 and RFC 2544, which are not routed on the internet. */
+    private static final List<String> PRIVATE_BLOCKS =
+            List.of(
+                    "10.0.0.0/8",
+                    "172.16.0.0/12",
+                    "192.168.0.0/16",
+                    "100.64.0.0/10",
+                    "198.18.0.0/15");
+
+    private final @Nullable String defaultValue;
+    private final String description;
+
+    ClusterSetting(@Nullable String defaultValue, String description) {
+        this.defaultValue = defaultValue;
+        this.description = description;
+    }
+
+    /** The key in {@code config.yaml}, such as {@code state-port}. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The command line flag, such as {@code --state-port}. */
+    public String flag() {
+        return "--" + key();
+    }
+
+    /** Returns the placeholder for the value in the help, such as {@code PORT}. */
+    public String valueLabel() {
+        return switch (this) {
+            case PORT, STATE_PORT -> "PORT";
+            case STATE_MEMBERS, NODES -> "COUNT";
+            case KUBERNETES_VERSION -> "VERSION";
+            case ENGINE -> "ENGINE";
+            case MEMORY -> "SIZE";
+            case APISERVER_ADVERTISE_ADDRESS -> "ADDRESS";
+            case ALLOW_EXTERNAL_TRAFFIC -> "BOOLEAN";
+            case POD_CIDR, SERVICE_CIDR -> "CIDR";
+            case POD_NETWORK -> "MODE";
+            case DISABLE -> "NAMES";
+            case MANIFESTS -> "DIR";
+            case MOUNT -> "DIRS";
+            case ETCD_SERVERS -> "URLS";
+            case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
+            case LOGGING_FORMAT -> "FORMAT";
+        };
+    }
+
+    /** Returns the values for shell completion; empty if there is no fixed set. */
+    public List<String> suggestions() {
+        return switch (this) {
+            case KUBERNETES_VERSION -> KubernetesRelease.versions();
+            case ENGINE -> List.of("docker", "embedded", "container", "simulated");
+            case POD_NETWORK -> List.of("auto", "routes", "vxlan");
+            case DISABLE -> BuiltInComponent.keys();
+            case LOGGING_FORMAT -> List.of("text", "json");
+            case STATE_MEMBERS -> List.of("1", "3", "5");
+            default -> List.of();
+        };
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /** Returns the default, or null if there is none or it depends on the host. */
+    public @Nullable String defaultValue() {
+        return defaultValue;
+    }
+
+    /**
+     * Validates a value and makes a relative path absolute.
+     *
+     * @param base the directory against which a relative path is resolved
+     * @throws IllegalArgumentException if the value is malformed
+     */
+    String normalize(String value, Path base) {
+        switch (this) {
+            case MANIFESTS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
+                return base.toAbsolutePath().resolve(value).normalize().toString();
+            }
+            case MOUNT -> {
+                require(value, "[^,]+(,[^,]+)*", "directories separated by commas");
+                return Stream.of(value.split(","))
+                        .map(each -> MANIFESTS.normalize(each, base))
+                        .collect(Collectors.joining(","));
+            }
+            case PORT, STATE_PORT, STATE_MEMBERS, NODES -> require(value, "\\d{1,9}", "a number");
+            case LOGGING_FORMAT -> require(value, "text|json", "text or json");
+            case ALLOW_EXTERNAL_TRAFFIC -> require(value, "true|false", "true or false");
+            case KUBERNETES_VERSION -> KubernetesRelease.parse(value);
+            case MEMORY -> MemorySize.parse(value);
+            case POD_CIDR -> requirePrivateRange(value, 0);
+            case SERVICE_CIDR -> requirePrivateRange(value, 1);
+            case DISABLE -> BuiltInComponent.parseAll(value);
+            case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
+                    require(value, "\\S.*", "a value");
+        }
+        return value;
+    }
+
+    private void require(String value, String pattern, String expected) {
+        if (!value.matches(pattern)) {
+            throw new IllegalArgumentException(
+                    "%s must be %s, not '%s'".formatted(flag(), expected, value));
+        }
+    }
+
+    /**
+     * @param widening by how many bits the range must be able to grow within its block
+     */
+    private void requirePrivateRange(String value, int widening) {
+        var expected = "an IPv4 CIDR with a prefix length from 12 to 24, such as 172.30.0.0/16";
+        require(value, "[\\d.]+/(1[2-9]|2[0-4])", expected);
+        Ipv4Cidr range;
+        try {
+            range = Ipv4Cidr.parseSubnet(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(flag() + ": " + e.getMessage(), e);
+        }
+        var used = new Ipv4Cidr(range.first(), range.prefix() - widening);
+        if (PRIVATE_BLOCKS.stream().map(Ipv4Cidr::parse).noneMatch(block -> block.contains(used))) {
+            throw new IllegalArgumentException(
+                    "%s %s needs the addresses %s, which are not within one of %s"
+                            .formatted(flag(), value, used, String.join(", ", PRIVATE_BLOCKS)));
+        }
+    }
+}

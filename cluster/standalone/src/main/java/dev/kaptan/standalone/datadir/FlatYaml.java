@@ -1,0 +1,55 @@
+package dev.kaptan.standalone.datadir;
+
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** YAML files that map keys to single values. */
+final class FlatYaml {
+
+    private FlatYaml() {}
+
+    /**
+     * Parses a flat YAML map; a key without a value maps to null.
+     *
+     * @throws IllegalArgumentException with a one-line message, if the text is not such a map
+     */
+    static Map<String, @Nullable String> parse(String text) {
+        var values = new LinkedHashMap<String, @Nullable String>();
+        var document = load(text);
+        if (document instanceof Map<?, ?> entries) {
+            entries.forEach((key, value) -> {
+                if (value instanceof Map || value instanceof List) {
+                    throw new IllegalArgumentException(key + " must be a single value");
+                }
+                values.put(String.valueOf(key), value == null ? null : value.toString());
+            });
+        } else if (document != null) {
+            throw new IllegalArgumentException("expected lines such as 'key: value'");
+        }
+        return values;
+    }
+
+    private static @Nullable Object load(String text) {
+        try {
+            return new Load(LoadSettings.builder().build()).loadFromString(text);
+        } catch (YamlEngineException e) {
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "), e);
+        }
+    }
+
+    static String render(Map<String, ?> values) {
+        var settings =
+                DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).setSplitLines(false);
+        return new Dump(settings.build()).dumpToString(values);
+    }
+}

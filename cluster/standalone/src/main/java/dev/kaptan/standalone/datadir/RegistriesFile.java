@@ -1,0 +1,151 @@
+package dev.kaptan.standalone.datadir;
+
+import dev.kaptan.runtime.embedded.RegistrySettings;
+import dev.kaptan.runtime.embedded.RegistrySettings.ClientCertificate;
+import dev.kaptan.runtime.embedded.RegistrySettings.Host;
+import dev.kaptan.runtime.embedded.RegistrySettings.Login;
+
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The optional file {@code registries.yaml} of a data directory, in the format of k3s. */
+public record RegistriesFile(Path dataDirectory) {
+
+    static final String NAME = "registries.yaml";
+
+    public Path path() {
+        return dataDirectory.resolve(NAME);
+    }
+
+    /**
+     * Reads the file. Relative paths in it are resolved against the data directory.
+     *
+     * @throws IllegalArgumentException naming the file, if it is invalid or has an unsupported key
+     */
+    public RegistrySettings read() throws IOException {
+        if (!Files.exists(path())) {
+            return RegistrySettings.NONE;
+        }
+        try {
+            var document = fields(load(Files.readString(path())), "the file", "mirrors", "configs");
+            var mirrors = new HashMap<String, List<URI>>();
+            map(document.get("mirrors"), "mirrors")
+                    .forEach((registry, mirror) ->
+                            mirrors.put(registry, endpoints(registry, mirror)));
+            var hosts = new HashMap<String, Host>();
+            map(document.get("configs"), "configs")
+                    .forEach((name, config) -> hosts.put(name, host(name, config)));
+            return new RegistrySettings(mirrors, hosts);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(path() + " is invalid: " + e.getMessage(), e);
+        }
+    }
+
+    /** Parses YAML. Errors quote no text, which may be a password. */
+    private static @Nullable Object load(String text) {
+        try {
+            var settings = LoadSettings.builder().build();
+            return new Load(settings).loadFromString(text);
+        } catch (MarkedYamlEngineException e) {
+            throw new IllegalArgumentException(
+                    "not YAML"
+                            + e.getProblemMark()
+                                    .map(at -> " in line " + (at.getLine() + 1))
+                                    .orElse(""));
+        } catch (YamlEngineException e) {
+            throw new IllegalArgumentException("not YAML");
+        }
+    }
+
+    private static List<URI> endpoints(String registry, @Nullable Object mirror) {
+        var value = fields(mirror, registry, "endpoint").get("endpoint");
+        if (value == null) {
+            return List.of();
+        }
+        if (!(value instanceof List<?> endpoints)) {
+            throw new IllegalArgumentException("the endpoint of " + registry + " must be a list");
+        }
+        return endpoints.stream()
+                .map(String::valueOf)
+                .map(each -> URI.create(each.contains("://") ? each : "https://" + each))
+                .toList();
+    }
+
+    private Host host(String name, @Nullable Object config) {
+        var parts = fields(config, name, "auth", "tls");
+        var auth = fields(parts.get("auth"), name + ": auth", "username", "password");
+        var tls =
+                fields(
+                        parts.get("tls"),
+                        name + ": tls",
+                        "ca_file",
+                        "cert_file",
+                        "key_file",
+                        "insecure_skip_verify");
+        return new Host(
+                auth.isEmpty() ? null : new Login(text(auth, "username"), text(auth, "password")),
+                tls.containsKey("ca_file") ? file(tls, "ca_file") : null,
+                tls.containsKey("cert_file") || tls.containsKey("key_file")
+                        ? new ClientCertificate(file(tls, "cert_file"), file(tls, "key_file"))
+                        : null,
+                tls.containsKey("insecure_skip_verify") && flag(tls, "insecure_skip_verify"));
+    }
+
+    private Path file(Map<String, Object> fields, String key) {
+        var file = dataDirectory.resolve(text(fields, key)).toAbsolutePath().normalize();
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(key + " " + file + " is not a file");
+        }
+        return file;
+    }
+
+    private static boolean flag(Map<String, Object> fields, String key) {
+        if (fields.get(key) instanceof Boolean flag) {
+            return flag;
+        }
+        throw new IllegalArgumentException(key + " must be true or false");
+    }
+
+    private static String text(Map<String, Object> fields, String key) {
+        if (fields.get(key) instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException(
+                key + " must be set to a string; put a number in quotes");
+    }
+
+    private static Map<String, Object> fields(
+            @Nullable Object value, String where, String... supported) {
+        var fields = map(value, where);
+        for (var key : fields.keySet()) {
+            if (!List.of(supported).contains(key)) {
+                throw new IllegalArgumentException(
+                        "%s has the unsupported key '%s': use %s"
+                                .formatted(where, key, String.join(", ", supported)));
+            }
+        }
+        return fields;
+    }
+
+    private static Map<String, Object> map(@Nullable Object value, String where) {
+        var map = new LinkedHashMap<String, Object>();
+        if (value instanceof Map<?, ?> entries) {
+            entries.forEach((key, each) -> map.put(String.valueOf(key), each));
+        } else if (value != null) {
+            throw new IllegalArgumentException(where + " must be a map");
+        }
+        return map;
+    }
+}

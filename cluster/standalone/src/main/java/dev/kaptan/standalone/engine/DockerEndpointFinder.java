@@ -1,0 +1,91 @@
+package dev.kaptan.standalone.engine;
+
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.service.Sha256;
+import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.standalone.platform.UserDirectories;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * Finds the engine that the {@code docker} command would use. Docker Desktop, Colima, Rancher
+ * Desktop and OrbStack select theirs through a <a
+ * href="https://docs.docker.com/engine/manage-resources/contexts/">context</a>.
+ *
+ * @param defaultSocket the socket of the context {@code default}
+ */
+public record DockerEndpointFinder(Map<String, String> environment, Path home, Path defaultSocket) {
+
+    private static final String DEFAULT_CONTEXT = "default";
+
+    /** Returns a finder for this process's environment. */
+    public static DockerEndpointFinder current() {
+        return new DockerEndpointFinder(
+                System.getenv(), UserDirectories.home(), NodeEngine.Docker.DEFAULT_SOCKET);
+    }
+
+    /**
+     * Returns the engine's address, or null for the default socket.
+     *
+     * @throws IllegalArgumentException if the selected context is missing or malformed
+     */
+    public @Nullable String find() {
+        if (!variable("DOCKER_HOST").isEmpty()) {
+            return variable("DOCKER_HOST");
+        }
+        var directory =
+                variable("DOCKER_CONFIG").isEmpty()
+                        ? home.resolve(".docker")
+                        : Path.of(variable("DOCKER_CONFIG"));
+        var config = directory.resolve("config.json");
+        var context = variable("DOCKER_CONTEXT");
+        if (context.isEmpty() && config.toFile().length() > 0 && Files.isReadable(config)) {
+            context = Json.text(read(config), "currentContext");
+        }
+        if (context.isEmpty() || context.equals(DEFAULT_CONTEXT)) {
+            return podmanMachine();
+        }
+        var file =
+                directory
+                        .resolve("contexts/meta")
+                        .resolve(Sha256.hex(context))
+                        .resolve("meta.json");
+        var host = Files.exists(file) ? Json.text(read(file), "Endpoints", "docker", "Host") : "";
+        if (host.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the Docker context '%s' does not exist: select another with docker context use"
+                            .formatted(context));
+        }
+        return host;
+    }
+
+    /** Podman on macOS creates no context, and links the default socket only on request. */
+    private @Nullable String podmanMachine() {
+        var socket = Path.of(variable("TMPDIR"), "podman/podman-machine-default-api.sock");
+        return socket.isAbsolute() && Files.exists(socket) && !Files.exists(defaultSocket)
+                ? "unix://" + socket
+                : null;
+    }
+
+    private String variable(String name) {
+        return environment.getOrDefault(name, "");
+    }
+
+    private static JsonNode read(Path file) {
+        try {
+            return Json.parse(Files.readAllBytes(file));
+        } catch (IOException | RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "cannot read Docker's settings in %s: %s"
+                            .formatted(file, FileErrors.message(e)),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.kaptan.standalone.engine;
+
+import dev.kaptan.agent.cgroup.CgroupLayout;
+import dev.kaptan.agent.host.HostCgroups;
+import dev.kaptan.agent.volume.SafeTreeRemover;
+import dev.kaptan.runtime.Container;
+import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.Sandbox;
+import dev.kaptan.runtime.host.HostMounts;
+import dev.kaptan.service.concurrent.Futures;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Stops or removes the containers, and removes the files, that the Pods of a stopped node left
+ * behind.
+ */
+public record StoppedNodeCleaner(Path dataDirectory, String node) {
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private Path directory() {
+        return new DataDirectoryLayout(dataDirectory).nodeDirectories().resolve(node);
+    }
+
+    /** Returns one instance for each node that has a directory. */
+    public static List<StoppedNodeCleaner> allIn(Path dataDirectory) throws IOException {
+        return DataDirectoryLayout.children(
+                        new DataDirectoryLayout(dataDirectory).nodeDirectories())
+                .stream()
+                .map(node -> new StoppedNodeCleaner(dataDirectory, node))
+                .toList();
+    }
+
+    /**
+     * Stops the node's Pods as a shutdown of the host would. Their containers remain, with their
+     * logs and exit codes.
+     *
+     * @param grace how long a container may take to exit before it is killed
+     * @throws ContainerRuntimeException if the engine does not stop them all
+     */
+    public void stopPods(NodeEngine engine, Duration grace) throws IOException {
+        var pods = podUids();
+        try (var runtime = pods.isEmpty() ? null : engine.connect(directory())) {
+            if (runtime != null) {
+                Futures.forEachConcurrently(
+                        containersOf(runtime, pods),
+                        each -> runtime.stopContainer(each.id(), grace));
+                Futures.forEachConcurrently(
+                        sandboxesOf(runtime, pods), each -> runtime.stopSandbox(each.id()));
+            }
+        }
+    }
+
+    /** Removes the containers of several nodes in parallel. */
+    public static void removeFrom(NodeEngine engine, List<StoppedNodeCleaner> nodes)
+            throws IOException {
+        var pods = new HashMap<StoppedNodeCleaner, Set<String>>();
+        for (var node : nodes) {
+            pods.put(node, node.podUids());
+        }
+        Futures.forEachConcurrently(
+                pods.entrySet(), each -> each.getKey().remove(engine, each.getValue()));
+    }
+
+    /** Removes the containers. If the engine does not respond, prints a warning and leaves them. */
+    public void removeFrom(NodeEngine engine) throws IOException {
+        remove(engine, podUids());
+    }
+
+    /** Identifies the Pods, because another cluster may have a node of this name on the engine. */
+    private Set<String> podUids() throws IOException {
+        return Set.copyOf(DataDirectoryLayout.children(directory().resolve("pods")));
+    }
+
+    /** Like {@link #removeFrom(NodeEngine)}, for some of the node's Pods. */
+    public void remove(NodeEngine engine, Set<String> pods) {
+        try (var runtime = engine.connect(directory())) {
+            if (runtime != null) {
+                removeAll(runtime, pods);
+                if (engine instanceof NodeEngine.Docker) { // the embedded engine removes its own
+                    HostCgroups.remove(runtime, CgroupLayout.ofDataDir(directory()).root());
+                }
+            }
+        } catch (ContainerRuntimeException | IOException e) {
+            System.err.println(
+                    "kaptan: failed to remove the containers of " + node + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * Deletes the node's directory. Unmounts everything below it first, so that mounted host files
+     * are not deleted.
+     */
+    public void deleteFiles() throws IOException {
+        HostMounts.unmountBelow(directory());
+        SafeTreeRemover.remove(new DataDirectoryLayout(dataDirectory).nodeDirectories(), node);
+    }
+
+    /** Removes the Pods in parallel; the runtime limits the concurrent calls. */
+    static void removeAll(ContainerRuntime runtime, Set<String> pods) {
+        Futures.forEachConcurrently(
+                containersOf(runtime, pods),
+                container -> {
+                    runtime.stopContainer(container.id(), GRACE);
+                    runtime.removeContainer(container.id());
+                });
+        Futures.forEachConcurrently(
+                sandboxesOf(runtime, pods),
+                sandbox -> {
+                    runtime.stopSandbox(sandbox.id());
+                    runtime.removeSandbox(sandbox.id());
+                });
+    }
+
+    private static List<Container> containersOf(ContainerRuntime runtime, Set<String> pods) {
+        return runtime.containers().stream()
+                .filter(each -> pods.contains(each.pod().uid()))
+                .toList();
+    }
+
+    private static List<Sandbox> sandboxesOf(ContainerRuntime runtime, Set<String> pods) {
+        return runtime.sandboxes().stream()
+                .filter(each -> pods.contains(each.pod().uid()))
+                .toList();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.kaptan.standalone.install;
+
+import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The JVM's cache of loaded and linked classes (JEP 483, JEP 514), which halves a cluster's startup
+ * time. All clusters of one installation share it, and they work without it.
+ */
+public record AotCache(Installation installation) {
+
+    /** The exit codes of a JVM after SIGINT and SIGTERM. */
+    private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
+
+    private static final long TRAINING_HEAP_BYTES = 512L << 20;
+
+    private Path file() {
+        return installation.cacheDirectory().resolve("kaptan.aot");
+    }
+
+    /**
+     * Returns the file that records a failure to create the cache, so that later starts do not
+     * retry.
+     */
+    private Path failureMarker() {
+        return installation.cacheDirectory().resolve("no-aot");
+    }
+
+    /** Returns the JVM options that load the cache; empty if it is missing or outdated. */
+    public List<String> jvmOptions() throws IOException {
+        return isCurrent(file())
+                ? List.of(
+                        "-XX:AOTCache=" + file(),
+                        // Relocation would copy a third of the cache into private memory (ADR 70).
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:ArchiveRelocationMode=0",
+                        // An image or a home directory moves between hosts; machine code cannot.
+                        "-XX:-AOTAdapterCaching",
+                        "-Xlog:aot=off",
+                        "-Xlog:cds=off")
+                : List.of();
+    }
+
+    /**
+     * Returns whether the cache must still be created; false after a failed attempt or with {@code
+     * KAPTAN_NO_AOT}.
+     */
+    public boolean isMissing() throws IOException {
+        return System.getenv().getOrDefault("KAPTAN_NO_AOT", "").isEmpty()
+                && !isCurrent(file())
+                && !isCurrent(failureMarker());
+    }
+
+    /**
+     * Returns whether the file is newer than the JVM and the jars. Also checks the jar directory,
+     * because unpacking an archive preserves the jars' timestamps.
+     */
+    private boolean isCurrent(Path file) throws IOException {
+        long written = file.toFile().lastModified();
+        return written > 0
+                && Stream.concat(
+                                Stream.of(installation.lib(), JvmCommandLineBuilder.java()),
+                                DataDirectoryLayout.children(installation.lib()).stream()
+                                        .map(installation.lib()::resolve))
+                        .allMatch(input -> input.toFile().lastModified() <= written);
+    }
+
+    /** Creates the cache if it is missing. Concurrent callers wait for the first one. */
+    public void create(Consumer<String> progress) throws IOException, InterruptedException {
+        if (!isMissing()) {
+            return;
+        }
+        var directory = Files.createDirectories(installation.cacheDirectory());
+        try (var lock =
+                FileChannel.open(
+                        directory.resolve("aot.lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                progress.accept("Waiting for another start of this build");
+                lock.lock();
+            }
+            if (isMissing()) {
+                progress.accept("Preparing a fast start (once per build)");
+                train(directory, progress);
+            }
+        }
+    }
+
+    /**
+     * Runs a temporary cluster to write the cache, and moves the file into place once it is
+     * complete.
+     */
+    private void train(Path directory, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var partial = directory.resolve("kaptan.new.aot");
+        var log = directory.resolve("train.log");
+        Files.deleteIfExists(partial);
+        var command =
+                new ArrayList<>(
+                        new JvmCommandLineBuilder(installation).command(trainingOptions(partial)));
+        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
+        command.add("train");
+        int code =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .waitFor();
+        if (code == 0 && Files.exists(partial)) {
+            DurableFiles.publish(partial, file());
+            return;
+        }
+        Files.deleteIfExists(partial);
+        if (!INTERRUPTED.contains(code)) {
+            DurableFiles.write(failureMarker(), "");
+            progress.accept(
+                    "  The cache was not created (see "
+                            + log
+                            + "): starts are slower until the next build");
+        }
+    }
+
+    /**
+     * Returns the JVM options for the training run. Stopping at tier 2 halves the compilation work
+     * at startup, and hot code still reaches C2 later. AES-GCM is excluded because it is too slow
+     * without C2. Every start compiles all methods that the training compiled, so higher thresholds
+     * leave out those that run only a few hundred times.
+     */
+    private static List<String> trainingOptions(Path output) {
+        return List.of(
+                "-XX:TieredStopAtLevel=2",
+                "-XX:CompileThresholdScaling=5",
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*",
+                "-XX:AOTCacheOutput=" + output,
+                "-Xlog:aot=off",
+                "-Xlog:cds=off");
+    }
+}

@@ -1,0 +1,148 @@
+package dev.kaptan.standalone.lifecycle;
+
+import dev.kaptan.standalone.datadir.DiskReserve;
+import dev.kaptan.standalone.install.AotCache;
+import dev.kaptan.standalone.install.JvmCommandLineBuilder;
+import dev.kaptan.standalone.startup.InterruptNotice;
+import dev.kaptan.standalone.supervisor.SupervisorClient;
+import dev.kaptan.standalone.supervisor.SupervisorMain;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts a cluster's JVM under a supervisor and waits until it is ready. */
+public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
+
+    /** The prefix of the lines in which the CLI reports errors. */
+    private static final String ERROR = "kaptan: ";
+
+    /**
+     * Returns the cluster's state. First stops a supervisor that is waiting to restart a crashed
+     * cluster, so that the start is not delayed.
+     */
+    public ClusterState stateBeforeStart() throws IOException, InterruptedException {
+        if (cluster.state().phase() == ClusterState.Phase.RESTARTING) {
+            new ClusterStopper(cluster).stop(this::step);
+        }
+        return cluster.state();
+    }
+
+    /**
+     * Runs the cluster on this terminal until it is interrupted.
+     *
+     * @return the exit code of the cluster's JVM
+     */
+    public int runInForeground(ClusterProcessRole role, List<String> flags)
+            throws IOException, InterruptedException {
+        prepare(role);
+        return new SupervisorMain(cluster.directory(), role.command(), flags, jvm(List.of()), true)
+                .run();
+    }
+
+    /**
+     * Starts the cluster in the background, printing its progress and its ready message.
+     *
+     * @throws IllegalArgumentException if it does not start, or cannot apply all of its options
+     */
+    public SupervisorClient.Ready start(ClusterProcessRole role, List<String> flags)
+            throws IOException, InterruptedException {
+        prepare(role);
+        var installation = cluster.installation();
+        var command = new ArrayList<>(new JvmCommandLineBuilder(installation).supervisorCommand());
+        command.addAll(List.of(cluster.directory().toString(), role.command()));
+        command.addAll(flags);
+        command.add("--");
+        command.addAll(
+                jvm(
+                        List.of(
+                                "-Dlogback.configurationFile=logback-file.xml",
+                                "-Dkaptan.log=" + cluster.layout().log())));
+        var supervisor = new ProcessBuilder(command).redirectErrorStream(true).start();
+        supervisor.getOutputStream().close();
+        // Read until the supervisor closes its output, which it does once its socket is listening.
+        var output = new String(supervisor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (!output.contains(SupervisorMain.LISTENING)) {
+            throw failure(output, output.strip());
+        }
+        var ready = awaitReady();
+        if (role == ClusterProcessRole.CLUSTER && new AotCache(installation).isMissing()) {
+            new ProcessBuilder(installation.script().toString(), "create-cache")
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        }
+        return ready;
+    }
+
+    /**
+     * Resumes the cluster if it is paused. In a source checkout, also creates the AOT cache; a
+     * release creates it after the first start instead.
+     */
+    public void prepare(ClusterProcessRole role) throws IOException, InterruptedException {
+        if (!cluster.isJoinedNode() && cluster.exists()) {
+            new DiskReserve(cluster.directory()).requireSpaceToStart();
+        }
+        new ClusterPauser(cluster).resumeIfPaused();
+        if (role == ClusterProcessRole.CLUSTER && cluster.installation().checkout() != null) {
+            new AotCache(cluster.installation()).create(out::println);
+        }
+    }
+
+    private List<String> jvm(List<String> options) throws IOException {
+        var all = new ArrayList<>(options);
+        all.addAll(new AotCache(cluster.installation()).jvmOptions());
+        return new JvmCommandLineBuilder(cluster.installation()).command(all);
+    }
+
+    /** Waits until a starting cluster is ready; see {@link #start}. */
+    public SupervisorClient.Ready awaitReady() throws IOException {
+        SupervisorClient.Ready ready;
+        var advice = "the cluster keeps starting, and " + cluster.command("down") + " stops it";
+        try (var _ = InterruptNotice.open(advice)) {
+            ready = new SupervisorClient(cluster.layout()).awaitReady(this::step);
+        }
+        if (ready == null) {
+            throw failure(
+                    output(),
+                    "see %s and %s".formatted(cluster.layout().output(), cluster.layout().log()));
+        }
+        ready.message().lines().filter(line -> !line.startsWith(ERROR)).forEach(out::println);
+        if (firstError(ready.message()).isPresent()) {
+            throw failure(ready.message(), "");
+        }
+        return ready;
+    }
+
+    /** Returns the error of the last start, if it failed. */
+    public Optional<String> lastFailure() throws IOException {
+        return firstError(output());
+    }
+
+    private String output() throws IOException {
+        var file = cluster.layout().output();
+        return Files.isReadable(file)
+                ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    private static Optional<String> firstError(String output) {
+        return output.lines()
+                .filter(line -> line.startsWith(ERROR))
+                .map(line -> line.substring(ERROR.length()))
+                .findFirst();
+    }
+
+    private static IllegalArgumentException failure(String output, String hint) {
+        return new IllegalArgumentException(
+                firstError(output).orElse("the cluster did not start: " + hint));
+    }
+
+    private void step(String step) {
+        out.println("  " + step);
+    }
+}

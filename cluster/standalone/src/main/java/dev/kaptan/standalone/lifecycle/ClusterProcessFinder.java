@@ -1,0 +1,65 @@
+package dev.kaptan.standalone.lifecycle;
+
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/**
+ * Finds a cluster's processes, including those of earlier builds, through their pid files. Because
+ * pids are reused, a process matches only if its command line names the data directory.
+ */
+record ClusterProcessFinder(DataDirectoryLayout layout) {
+
+    private static final String PACKAGE = " dev\\.kaptan\\.(?:cli|standalone)\\.";
+
+    /** Returns the cluster's JVM, or null. */
+    @Nullable ProcessHandle cluster() {
+        return find(
+                layout.clusterPid(),
+                "Main (?:run|node|store|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
+    }
+
+    /**
+     * Returns the supervisor's JVM; null if there is none or the cluster runs in the foreground.
+     */
+    @Nullable ProcessHandle supervisor() {
+        return find(
+                layout.supervisorPid(),
+                "supervisor\\.SupervisorMain (.+?) (?:run|node|store|run-store) --");
+    }
+
+    static ClusterProcessRole roleOf(ProcessHandle cluster) {
+        var command =
+                Pattern.compile(PACKAGE + "Main (\\S+)")
+                        .matcher(cluster.info().commandLine().orElse(""));
+        return switch (command.find() ? command.group(1) : "") {
+            case "node" -> ClusterProcessRole.NODE;
+            case "store", "run-store" -> ClusterProcessRole.STORE;
+            default -> ClusterProcessRole.CLUSTER;
+        };
+    }
+
+    private @Nullable ProcessHandle find(Path pidFile, String pattern) {
+        try {
+            var process =
+                    ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
+                            .orElse(null);
+            if (process == null) {
+                return null;
+            }
+            var command =
+                    Pattern.compile(PACKAGE + pattern)
+                            .matcher(process.info().commandLine().orElse(""));
+            return command.find() && Files.isSameFile(Path.of(command.group(1)), layout.directory())
+                    ? process
+                    : null;
+        } catch (IOException | NumberFormatException missingOrStale) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kaptan.standalone.pki;
+
+import dev.kaptan.standalone.pki.CertificateProfile.KeyType;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+
+/** A certificate authority: its certificate and its EC P-256 signing key. */
+record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
+
+    static final Duration CA_VALIDITY = Duration.ofDays(3650);
+    static final Duration LEAF_VALIDITY = Duration.ofDays(365);
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** A certificate with its private key. */
+    record IssuedCertificate(X509Certificate certificate, PrivateKey key) {}
+
+    IssuedCertificate issue(CertificateProfile profile, Instant now) {
+        var pair = newKeyPair(profile.keyType());
+        return new IssuedCertificate(
+                X509Certificates.signedBy(this, profile, pair, now), pair.getPrivate());
+    }
+
+    static KeyPair newKeyPair(KeyType type) {
+        try {
+            var generator = KeyPairGenerator.getInstance(type.name());
+            switch (type) {
+                case EC -> generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
+                case RSA -> generator.initialize(2048, RANDOM);
+            }
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK cannot generate " + type + " keys", e);
+        }
+    }
+
+    /** Generates the key pair of a CA, or the one that signs service account tokens. */
+    static KeyPair signingKey() {
+        return newKeyPair(KeyType.EC);
+    }
+}

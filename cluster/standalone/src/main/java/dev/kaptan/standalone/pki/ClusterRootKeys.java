@@ -1,0 +1,186 @@
+package dev.kaptan.standalone.pki;
+
+import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
+import dev.kaptan.service.DurableFiles;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The keys that cannot be replaced without loss: the CAs, the service account key and the
+ * encryption keys. Only a new cluster creates them unasked.
+ */
+public record ClusterRootKeys(Path dataDirectory) {
+
+    static final String ENCRYPTION = "encryption.yaml";
+
+    private static final Duration WARN_BEFORE = Duration.ofDays(365);
+
+    /** The CAs, with kubeadm's names. */
+    enum Authority {
+        CLUSTER("ca", "kubernetes"),
+        ETCD("etcd/ca", "etcd-ca"),
+        FRONT_PROXY("front-proxy-ca", "front-proxy-ca");
+
+        private final String certificate;
+        private final String key;
+        private final String commonName;
+
+        Authority(String stem, String commonName) {
+            this.certificate = stem + ".crt";
+            this.key = stem + ".key";
+            this.commonName = commonName;
+        }
+    }
+
+    private Path file(String name) {
+        return new DataDirectoryLayout(dataDirectory).pki().resolve(name);
+    }
+
+    /** An empty file counts as missing, because a power failure left those in earlier builds. */
+    private boolean isMissing(String name) {
+        return file(name).toFile().length() == 0;
+    }
+
+    CertificateAuthority read(Authority authority) throws IOException {
+        return new CertificateAuthority(
+                PemFiles.readCertificate(file(authority.certificate)),
+                PemFiles.readKey(file(authority.key)));
+    }
+
+    /**
+     * Checks that no key is missing.
+     *
+     * @throws IOException naming the missing files and the ways to get them back
+     */
+    public void requireComplete() throws IOException {
+        var missing = ControlPlaneKeys.NAMES.stream().filter(this::isMissing).toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        throw new IOException(
+                ("the cluster exists, but %s lacks %s: restore it from your copy of that directory"
+                                + " or from another control plane node%s. If it is lost, kaptan"
+                                + " certificates recreate creates a new one, and %s")
+                        .formatted(
+                                file(""),
+                                String.join(", ", missing),
+                                missing.contains(ENCRYPTION)
+                                        ? " (each snapshot also has it, as snapshots/NAME/"
+                                                + ENCRYPTION
+                                                + ")"
+                                        : "",
+                                missing.contains(ENCRYPTION)
+                                        ? "the existing Secrets stay unreadable"
+                                        : "what a lost key has signed is rejected"));
+    }
+
+    /** Creates the keys of a new cluster, and keeps those that an administrator has provided. */
+    void initialize(Instant now) throws IOException {
+        for (var authority : Authority.values()) {
+            if (isMissing(authority.key) && !isMissing(authority.certificate)) {
+                throw new IOException(
+                        "%s is missing: restore it, or remove %s to create a new CA"
+                                .formatted(file(authority.key), file(authority.certificate)));
+            }
+        }
+        createMissing(now, true);
+    }
+
+    /**
+     * Creates the missing keys. A missing certificate or public key is derived from its private
+     * key, so nothing is invalidated then.
+     *
+     * @return the files that were written
+     */
+    public List<Path> createMissing(Instant now, boolean withEncryptionKey) throws IOException {
+        // Private keys come first, so that an interrupted call can be repeated.
+        var files = new LinkedHashMap<Path, String>();
+        for (var authority : Authority.values()) {
+            if (isMissing(authority.key) || isMissing(authority.certificate)) {
+                var pair = keyPair(authority.key, files);
+                files.put(
+                        file(authority.certificate),
+                        PemEncoder.of(
+                                X509Certificates.selfSigned(authority.commonName, pair, now)));
+            }
+        }
+        if (isMissing("sa.key") || isMissing("sa.pub")) {
+            var pair = keyPair("sa.key", files);
+            files.put(file("sa.pub"), PemEncoder.of(pair.getPublic()));
+        }
+        if (withEncryptionKey && isMissing(ENCRYPTION)) {
+            files.put(file(ENCRYPTION), EncryptionConfigEditor.initialConfig(now));
+        }
+        DurableFiles.writeAll(files);
+        return List.copyOf(files.keySet());
+    }
+
+    /** Reads a key pair, or generates one and adds its private key to the files to write. */
+    private KeyPair keyPair(String name, Map<Path, String> files) throws IOException {
+        if (!isMissing(name)) {
+            return PemFiles.readKeyPair(file(name));
+        }
+        var pair = CertificateAuthority.signingKey();
+        files.put(file(name), PemEncoder.of(pair.getPrivate()));
+        return pair;
+    }
+
+    /**
+     * Gives each CA a new certificate for the same name and key, so that everything that it has
+     * signed stays valid.
+     *
+     * @throws IOException if another CA has issued one of them; nothing is changed then
+     */
+    public void renewAuthorities(Instant now) throws IOException {
+        requireComplete();
+        var files = new LinkedHashMap<Path, String>();
+        for (var authority : Authority.values()) {
+            var current = read(authority);
+            if (!isSelfSigned(current.certificate())) {
+                throw new IOException(
+                        file(authority.certificate) + " was issued by another CA: renew it there");
+            }
+            files.put(
+                    file(authority.certificate),
+                    PemEncoder.of(X509Certificates.renewed(current, now)));
+        }
+        DurableFiles.writeAll(files);
+    }
+
+    private static boolean isSelfSigned(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
+    }
+
+    /** Returns a warning for each CA that expires within a year. */
+    public List<String> expiryWarnings(Instant now) throws IOException {
+        var warnings = new ArrayList<String>();
+        for (var authority : Authority.values()) {
+            if (isMissing(authority.certificate)) {
+                continue;
+            }
+            var file = file(authority.certificate);
+            var end = PemFiles.readCertificate(file).getNotAfter().toInstant();
+            if (end.isBefore(now.plus(WARN_BEFORE))) {
+                warnings.add(
+                        "the CA %s %s on %s: kaptan certificates renew extends it"
+                                .formatted(
+                                        file,
+                                        end.isBefore(now) ? "expired" : "expires",
+                                        LocalDate.ofInstant(end, ZoneOffset.UTC)));
+            }
+        }
+        return warnings;
+    }
+}

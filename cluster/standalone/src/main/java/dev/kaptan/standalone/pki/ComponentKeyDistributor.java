@@ -1,0 +1,84 @@
+package dev.kaptan.standalone.pki;
+
+import dev.kaptan.service.DurableFiles;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Copies the certificates and keys that each service needs into a directory of its own. CA keys are
+ * not copied. Paths are flattened, so {@code etcd/server.crt} becomes {@code etcd-server.crt}.
+ */
+public final class ComponentKeyDistributor {
+
+    private static final List<String> STATE =
+            List.of(
+                    "etcd/ca.crt",
+                    "etcd/server.crt",
+                    "etcd/server.key",
+                    "etcd/peer.crt",
+                    "etcd/peer.key");
+    private static final List<String> GATEWAY =
+            List.of(
+                    "ca.crt",
+                    "apiserver.crt",
+                    "apiserver.key",
+                    "sa.key",
+                    "sa.pub",
+                    "encryption.yaml",
+                    "etcd/ca.crt",
+                    "apiserver-etcd-client.crt",
+                    "apiserver-etcd-client.key",
+                    "apiserver-kubelet-client.crt",
+                    "apiserver-kubelet-client.key",
+                    "front-proxy-ca.crt",
+                    "front-proxy-client.crt",
+                    "front-proxy-client.key");
+
+    private final ClusterPki pki;
+
+    public ComponentKeyDistributor(ClusterPki pki) {
+        this.pki = pki;
+    }
+
+    /**
+     * Writes the subdirectories {@code state}, {@code gateway}, {@code scheduler}, {@code
+     * controller} and {@code admin}. If there are nodes, also writes {@code network} and one
+     * subdirectory per node.
+     */
+    public void distribute(Path directory, List<String> nodes) throws IOException {
+        var copies = new LinkedHashMap<Path, String>();
+        for (var service : files(nodes).entrySet()) {
+            for (var file : service.getValue()) {
+                var name = file.startsWith("../") ? file.substring(3) : file.replace('/', '-');
+                copies.put(
+                        directory.resolve(service.getKey()).resolve(name),
+                        Files.readString(pki.file(file)));
+            }
+        }
+        DurableFiles.writeAll(copies);
+    }
+
+    /** Returns the files that each service needs, as paths relative to {@code pki}. */
+    private static Map<String, List<String>> files(List<String> nodes) {
+        var files = new LinkedHashMap<String, List<String>>();
+        files.put("state", STATE);
+        files.put("gateway", GATEWAY);
+        files.put("scheduler", List.of("../scheduler.conf"));
+        files.put("controller", List.of("../controller-manager.conf", "ca.crt"));
+        files.put("admin", List.of("../kubeconfig"));
+        if (!nodes.isEmpty()) {
+            files.put("network", List.of("../" + CertificateSubjects.NETWORK));
+        }
+        for (var node : nodes) {
+            var name = "kubelet-" + node;
+            files.put(
+                    node, List.of("../" + name + ".conf", name + ".crt", name + ".key", "ca.crt"));
+        }
+        return files;
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kaptan.standalone.pki;
+
+import dev.kaptan.service.DurableFiles;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The {@code EncryptionConfiguration} file with a cluster's keys, mode 0600. Writes are atomic and
+ * durable, so no object is encrypted with a key that is not on disk yet.
+ */
+public record EncryptionKeyFile(Path path) {
+
+    public String text() throws IOException {
+        return Files.readString(path);
+    }
+
+    /**
+     * Applies a change to the file's text. YAML comments are lost.
+     *
+     * @param copies other files that receive the same content
+     */
+    public void change(UnaryOperator<String> change, List<Path> copies) throws IOException {
+        String changed = change.apply(text());
+        DurableFiles.write(path, changed);
+        for (Path copy : copies) {
+            DurableFiles.write(copy, changed);
+        }
+    }
+}

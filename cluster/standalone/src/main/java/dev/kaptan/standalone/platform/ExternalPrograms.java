@@ -1,0 +1,71 @@
+package dev.kaptan.standalone.platform;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/** Finds and runs external programs. */
+public final class ExternalPrograms {
+
+    private ExternalPrograms() {}
+
+    /**
+     * The result of a program.
+     *
+     * @param output standard output and standard error
+     */
+    public record Result(boolean succeeded, String output) {}
+
+    /** Whether the program is on the {@code PATH}. */
+    public static boolean isInstalled(String program) {
+        for (var directory :
+                System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            var file = new File(directory, program);
+            if (file.isFile() && file.canExecute()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Runs a short command. A program that cannot be started counts as failed. */
+    public static Result run(List<String> command) throws InterruptedException {
+        try {
+            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            process.getOutputStream().close();
+            var output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(process.waitFor() == 0, output);
+        } catch (IOException e) {
+            return new Result(false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Runs a command on this process's terminal and returns its exit code. If this process is
+     * terminated, it terminates the command and waits for it.
+     */
+    public static int runInteractively(ProcessBuilder command)
+            throws IOException, InterruptedException {
+        var process = command.inheritIO().start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process)));
+        return process.waitFor();
+    }
+
+    /**
+     * Terminates the child process, after giving it a moment to handle Ctrl-C and restore the
+     * terminal.
+     */
+    private static void terminate(Process process) {
+        try {
+            if (!process.waitFor(Duration.ofMillis(200))) {
+                process.destroy();
+                process.waitFor();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.kaptan.standalone.platform;
+
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.util.Objects;
+
+/** Describes the JDK's file exceptions, whose message is often only a path. */
+public final class FileErrors {
+
+    private FileErrors() {}
+
+    /** Returns {@code PATH: REASON} for a file exception, and the message of any other. */
+    public static String message(Exception failure) {
+        return switch (failure) {
+            case FileSystemException e when e.getReason() != null -> String.valueOf(e.getMessage());
+            case AccessDeniedException e -> e.getFile() + ": permission denied";
+            case NoSuchFileException e -> e.getFile() + ": no such file or directory";
+            case FileAlreadyExistsException e -> e.getFile() + ": already exists";
+            case NotDirectoryException e -> e.getFile() + ": not a directory";
+            case DirectoryNotEmptyException e -> e.getFile() + ": directory not empty";
+            case CharacterCodingException _ -> "not UTF-8 text";
+            default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        };
+    }
+}

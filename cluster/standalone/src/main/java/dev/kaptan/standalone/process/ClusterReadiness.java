@@ -1,0 +1,322 @@
+package dev.kaptan.standalone.process;
+
+import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.service.CpuQuota;
+import dev.kaptan.service.ProgressDeadline;
+import dev.kaptan.service.RootCause;
+import dev.kaptan.standalone.api.ApiClientFactory;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.config.StoreTopology;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.startup.StartupException;
+import dev.kaptan.standalone.supervisor.StartupProgressReporter;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The readiness of a cluster's nodes after startup.
+ *
+ * @param nodes every node that has reported its status, ready or not
+ */
+public record ClusterReadiness(List<NodeReport> nodes) {
+
+    /** The startup timeout on a host that is not under load. */
+    private static final Duration BASE_TIMEOUT = Duration.ofSeconds(90);
+
+    private static final String NO_STATUS_REASON =
+            "it has not reported its status since startup, see kaptan logs";
+    private static final int MAX_TIMEOUT_FACTOR = 10;
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** The kubelet's NotReady message while the Pod network is not ready. */
+    private static final String NO_NETWORK = "container runtime network not ready";
+
+    /** The message of etcd's {@code ErrNoSpace}. */
+    private static final String NO_SPACE = "database space exceeded";
+
+    /**
+     * A node's Ready condition.
+     *
+     * @param reason the agent's message on why the node is not ready; empty if it is ready
+     * @param simulated whether its containers are simulated
+     * @param warning why its Services and NetworkPolicies do not work; empty if they do
+     */
+    public record NodeReport(
+            String name, boolean ready, String reason, boolean simulated, String warning) {
+
+        private static final String SIMULATED = "simulated://";
+
+        /** Returns the report, or empty if the agent has not reported its status yet. */
+        static Optional<NodeReport> of(Node node) {
+            return readyCondition(node).map(condition -> of(node, condition));
+        }
+
+        private static NodeReport of(Node node, NodeCondition condition) {
+            boolean ready = "True".equals(condition.getStatus());
+            var info = node.getStatus().getNodeInfo();
+            var runtime = info == null ? null : info.getContainerRuntimeVersion();
+            return new NodeReport(
+                    node.getMetadata().getName(),
+                    ready,
+                    ready ? "" : condition.getMessage(),
+                    runtime != null && runtime.startsWith(SIMULATED),
+                    Objects.requireNonNullElse(
+                            NetworkRulesCondition.message(node.getStatus().getConditions()), ""));
+        }
+
+        /** Formats the warning for the startup output; empty if there is none. */
+        public String warningLine() {
+            return warning.isEmpty() ? "" : "  Warning: on %s, %s%n".formatted(name, warning);
+        }
+    }
+
+    /**
+     * Waits until the API server is ready and every node has reported its status. NotReady counts
+     * as a report, after a short wait for the Pod network. Nodes that do not report within 90 s
+     * (longer on a loaded host) are returned as not ready. That does not fail the start, because a
+     * cause such as a broken webhook can only be fixed while the cluster runs.
+     *
+     * @param start the cluster's start time; status stored by an earlier run is ignored
+     * @throws StartupException if the API server is not ready within the timeout
+     */
+    static ClusterReadiness await(KubernetesClient client, ClusterOptions options, Instant start)
+            throws InterruptedException {
+        var system = ManagementFactory.getOperatingSystemMXBean();
+        var loadTime = new StoreTopology(options.dataDirectory()).loadTime();
+        Supplier<Duration> timeout =
+                () ->
+                        CpuQuota.stretch(
+                                timeoutForLoad(
+                                                system.getSystemLoadAverage(),
+                                                system.getAvailableProcessors())
+                                        .plus(loadTime));
+
+        return await(
+                client,
+                options,
+                start,
+                timeout,
+                new StartupProgressReporter(options.dataDirectory())::report);
+    }
+
+    /**
+     * Waits until the API server is ready and every node has reported its status.
+     *
+     * @param timeout restarts when the API server becomes ready and when a node reports
+     */
+    static ClusterReadiness await(
+            KubernetesClient client,
+            ClusterOptions options,
+            Instant start,
+            Supplier<Duration> timeout,
+            Consumer<String> progress)
+            throws InterruptedException {
+        var names = options.nodeNames();
+        var begin = System.nanoTime();
+        var maxWait = settleTimeout(options).toNanos();
+        var last = Optional.<ClusterReadiness>empty();
+        var deadline = new ProgressDeadline(System::nanoTime);
+        int reported = -1;
+        long messages = 0;
+        while (!deadline.isExceeded(reported, timeout.get())) {
+            last = poll(client, start);
+            reported = Math.max(reported, last.map(found -> found.nodes().size()).orElse(-1));
+            if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
+                messages++;
+                progress.accept(
+                        last.isEmpty()
+                                ? "Waiting for the API server: " + whyNotReady(client)
+                                : "Waiting for the nodes");
+            }
+            if (last.isPresent()
+                    && last.get().names().containsAll(names)
+                    && (last.get().allReady()
+                            || last.get().isSettled() && System.nanoTime() - begin > maxWait)) {
+                return last.get();
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        return last.map(found -> found.withUnreported(names))
+                .orElseThrow(() ->
+                        new StartupException(
+                                "the cluster was not ready after %d s: %s; see the log"
+                                        .formatted(timeout.get().toSeconds(), whyNotReady(client)),
+                                null));
+    }
+
+    /**
+     * Scales the timeout by the load per processor, because startup is CPU-bound.
+     *
+     * @param load the host's load average; negative if unknown
+     */
+    static Duration timeoutForLoad(double load, int processors) {
+        long times = Math.round(load / processors);
+        return BASE_TIMEOUT.multipliedBy(Math.clamp(times, 1, MAX_TIMEOUT_FACTOR));
+    }
+
+    private static Duration settleTimeout(ClusterOptions options) {
+        return switch (options.engine()) {
+            case NodeEngine.Docker _, NodeEngine.Simulated _ -> Duration.ZERO;
+            case NodeEngine.Embedded embedded -> Duration.ofSeconds(5);
+        };
+    }
+
+    /** Reads the nodes' readiness; empty while the API server is not ready. */
+    private static Optional<ClusterReadiness> poll(KubernetesClient client, Instant start) {
+        try {
+            return client.raw(ApiClientFactory.READYZ_PATH) == null
+                            || !hasDefaultServiceAccount(client)
+                    ? Optional.empty()
+                    : Optional.of(since(start, client.nodes().list().getItems()));
+        } catch (KubernetesClientException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the API server's failing readiness checks in one line. */
+    private static String whyNotReady(KubernetesClient client) {
+        // Not client.raw, whose exception lacks a body that is no Status.
+        var http = client.getHttpClient();
+        var request =
+                http.newHttpRequestBuilder()
+                        .uri(
+                                URI.create(client.getMasterUrl().toString())
+                                        .resolve(ApiClientFactory.READYZ_PATH))
+                        .timeout(REPORT_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+                        .build();
+        try {
+            var response = http.sendAsync(request, String.class).join();
+            return response.isSuccessful()
+                    ? "the controllers have not created the default ServiceAccount"
+                    : failingChecks(response.body());
+        } catch (CompletionException e) {
+            return RootCause.message(e);
+        }
+    }
+
+    private static String failingChecks(String readyz) {
+        if (readyz.contains(NO_SPACE)) {
+            return "the store's disk or its quota is full";
+        }
+        return readyz.lines()
+                .filter(line -> !line.startsWith("[+]"))
+                .map(line -> line.replace("[-]", ""))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Returns whether the default ServiceAccount exists; without it, Pods are rejected. */
+    private static boolean hasDefaultServiceAccount(KubernetesClient client) {
+        return client.serviceAccounts().inNamespace("default").withName("default").get() != null;
+    }
+
+    public static ClusterReadiness of(List<Node> nodes) {
+        return new ClusterReadiness(
+                nodes.stream().map(NodeReport::of).flatMap(Optional::stream).toList());
+    }
+
+    /**
+     * Returns the readiness of the nodes that have reported since {@code start}, compared in whole
+     * seconds.
+     */
+    public static ClusterReadiness since(Instant start, List<Node> nodes) {
+        var second = start.truncatedTo(ChronoUnit.SECONDS);
+        return of(
+                nodes.stream()
+                        .filter(node -> !heartbeat(node).isBefore(second) && !isStatusUnknown(node))
+                        .filter(node ->
+                                !NetworkRulesCondition.isPending(node.getStatus().getConditions()))
+                        .toList());
+    }
+
+    /** Returns whether Ready is Unknown, which the node lifecycle controller sets, not the node. */
+    private static boolean isStatusUnknown(Node node) {
+        return readyCondition(node)
+                .filter(condition -> "Unknown".equals(condition.getStatus()))
+                .isPresent();
+    }
+
+    private static Instant heartbeat(Node node) {
+        return readyCondition(node)
+                .map(NodeCondition::getLastHeartbeatTime)
+                .map(Instant::parse)
+                .orElse(Instant.MIN);
+    }
+
+    /** Returns the Ready condition, which a manually created Node may lack. */
+    private static Optional<NodeCondition> readyCondition(Node node) {
+        return Stream.ofNullable(node.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> condition.getType().equals("Ready"))
+                .findFirst();
+    }
+
+    public ClusterReadiness without(List<String> removed) {
+        return new ClusterReadiness(
+                nodes.stream().filter(node -> !removed.contains(node.name())).toList());
+    }
+
+    private ClusterReadiness withUnreported(List<String> expected) {
+        var silent =
+                expected.stream()
+                        .filter(name -> !names().contains(name))
+                        .map(name -> new NodeReport(name, false, NO_STATUS_REASON, false, ""));
+        return new ClusterReadiness(Stream.concat(nodes.stream(), silent).toList());
+    }
+
+    /** Returns whether no node is still waiting for its Pod network. */
+    boolean isSettled() {
+        return nodes.stream().noneMatch(node -> node.reason().startsWith(NO_NETWORK));
+    }
+
+    private boolean allReady() {
+        return nodes.stream().allMatch(NodeReport::ready);
+    }
+
+    private List<String> names() {
+        return nodes.stream().map(NodeReport::name).toList();
+    }
+
+    /**
+     * Returns whether every node is ready and has installed its Service and NetworkPolicy rules.
+     */
+    public boolean servicesWork() {
+        return nodes.stream().allMatch(node -> node.ready() && node.warning().isEmpty());
+    }
+
+    public String describe(ClusterOptions options) {
+        var ready = nodes.stream().filter(NodeReport::ready).count();
+        var head =
+                "Kaptan is up: the API is at %s, %d of %d nodes ready.%n"
+                        .formatted(options.server(), ready, nodes.size());
+        if (options.engine() instanceof NodeEngine.Simulated) {
+            head +=
+                    "Containers are simulated: Pods become ready, but nothing runs in them.%n"
+                            .formatted();
+        }
+        return nodes.stream()
+                .map(node ->
+                        node.ready()
+                                ? node.warningLine()
+                                : "  %s is NotReady: %s%n".formatted(node.name(), node.reason()))
+                .collect(Collectors.joining("", head, ""));
+    }
+}

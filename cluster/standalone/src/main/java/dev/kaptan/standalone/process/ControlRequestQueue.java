@@ -1,0 +1,87 @@
+package dev.kaptan.standalone.process;
+
+import dev.kaptan.standalone.control.ControlServer;
+import dev.kaptan.standalone.control.ControlSocket;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Queues the requests that commands send to the cluster's control socket. */
+final class ControlRequestQueue implements AutoCloseable {
+
+    /**
+     * A request whose client is waiting for the response.
+     *
+     * @param action {@code save}, {@code save-objects} or {@code load} for a snapshot, or {@code
+     *     open} to let other control plane nodes join
+     * @param name the name of the snapshot; empty for {@code open}
+     */
+    record Request(String action, String name, CompletableFuture<String> response) {
+
+        void succeed(String message) {
+            response.complete(message);
+        }
+
+        void reject(Exception reason) {
+            response.completeExceptionally(reason);
+        }
+    }
+
+    private final BlockingQueue<Request> queue;
+    private final ControlServer server;
+
+    private ControlRequestQueue(BlockingQueue<Request> queue, ControlServer server) {
+        this.queue = queue;
+        this.server = server;
+    }
+
+    /** Listens on the control socket. The caller must hold the data directory's lock. */
+    static ControlRequestQueue listen(DataDirectoryLayout layout) throws IOException {
+        var queue = new LinkedBlockingQueue<Request>();
+        return new ControlRequestQueue(
+                queue,
+                ControlServer.start(
+                        new ControlSocket(layout.clusterSocket()),
+                        (fields, _) -> submit(queue, fields)));
+    }
+
+    private static List<String> submit(BlockingQueue<Request> queue, List<String> fields)
+            throws IOException, InterruptedException {
+        if (!Set.of("save", "save-objects", "load", "open").contains(fields.getFirst())) {
+            throw new IllegalArgumentException(
+                    "the cluster does not support the request " + fields.getFirst());
+        }
+        var request =
+                new Request(
+                        fields.getFirst(),
+                        fields.size() > 1 ? fields.get(1) : "",
+                        new CompletableFuture<>());
+        queue.add(request);
+        try {
+            return List.of(request.response().get());
+        } catch (ExecutionException e) {
+            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+        }
+    }
+
+    /** Returns the next request, or null if none arrives in time. */
+    @Nullable Request await(Duration timeout) throws InterruptedException {
+        return queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}

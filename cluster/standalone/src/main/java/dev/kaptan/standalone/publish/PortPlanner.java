@@ -1,0 +1,113 @@
+package dev.kaptan.standalone.publish;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which Service gets which port of the host. Pure.
+ *
+ * @param loadBalancers whether to publish LoadBalancer Services on their own ports. Otherwise
+ *     another controller manages them, and only their node ports are published
+ */
+record PortPlanner(boolean loadBalancers) {
+
+    /** Each forward is a container, so their number is limited. */
+    static final int MAX_PER_SERVICE = 20;
+
+    static final int MAX_TOTAL = 200;
+
+    /**
+     * A Service's request for one port.
+     *
+     * @param refusal why the Service does not get it, or null
+     */
+    record Claim(Service service, PortForward forward, @Nullable String refusal) {}
+
+    /**
+     * Returns all claims. A Service keeps the ports that it has, and otherwise the oldest wins.
+     *
+     * @param running the keys of the current forwards
+     */
+    List<Claim> plan(Collection<Service> services, Set<String> running) {
+        var ordered =
+                services.stream()
+                        .flatMap(service ->
+                                forwardsOf(service).stream()
+                                        .map(forward -> new Claim(service, forward, null)))
+                        .sorted(
+                                Comparator.comparing((Claim claim) ->
+                                                !running.contains(claim.forward().key()))
+                                        .thenComparing(claim ->
+                                                claim.service()
+                                                        .getMetadata()
+                                                        .getCreationTimestamp())
+                                        .thenComparing(claim -> nameOf(claim.service())))
+                        .toList();
+        var owners = new HashMap<String, String>();
+        var claims = new ArrayList<Claim>();
+        for (var claim : ordered) {
+            var refusal = refusal(claim, owners);
+            if (refusal == null) {
+                owners.put(claim.forward().listener(), nameOf(claim.service()));
+            }
+            claims.add(new Claim(claim.service(), claim.forward(), refusal));
+        }
+        return claims;
+    }
+
+    private static @Nullable String refusal(Claim claim, Map<String, String> owners) {
+        var owner = owners.get(claim.forward().listener());
+        if (owner != null) {
+            return "the Service " + owner + " uses it";
+        }
+        if (claim.forward().protocol().equals("SCTP")) {
+            return "only TCP and UDP are supported";
+        }
+        if (Collections.frequency(owners.values(), nameOf(claim.service())) == MAX_PER_SERVICE) {
+            return "a Service can publish at most " + MAX_PER_SERVICE + " ports";
+        }
+        return owners.size() == MAX_TOTAL
+                ? "a cluster can publish at most " + MAX_TOTAL + " ports"
+                : null;
+    }
+
+    /**
+     * Returns whether Kaptan is the Service's load balancer. A class selects another (KEP-1959).
+     */
+    boolean isLoadBalancerOf(Service service) {
+        return loadBalancers
+                && "LoadBalancer".equals(service.getSpec().getType())
+                && service.getSpec().getLoadBalancerClass() == null;
+    }
+
+    List<PortForward> forwardsOf(Service service) {
+        var forwards = new ArrayList<PortForward>();
+        for (ServicePort port : service.getSpec().getPorts()) {
+            var hostPort = isLoadBalancerOf(service) ? port.getPort() : port.getNodePort();
+            if (hostPort != null) {
+                forwards.add(
+                        new PortForward(
+                                port.getProtocol(),
+                                hostPort,
+                                service.getSpec().getClusterIP(),
+                                port.getPort()));
+            }
+        }
+        return forwards;
+    }
+
+    private static String nameOf(Service service) {
+        return service.getMetadata().getNamespace() + "/" + service.getMetadata().getName();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.kaptan.standalone.supervisor;
+
+import dev.kaptan.standalone.control.ControlSocket;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A client through which commands and the cluster's JVM send requests to the supervisor. */
+public record SupervisorClient(DataDirectoryLayout layout) {
+
+    /** The supervisor's view of its cluster. */
+    public record Status(boolean ready, RestartHistory restarts) {}
+
+    /**
+     * What a cluster reports when it is ready.
+     *
+     * @param message for the user
+     * @param servicesWork whether this host can reach the addresses of Services
+     */
+    public record Ready(String message, boolean servicesWork) {}
+
+    /** Returns the status, or null if no supervisor is running. */
+    public @Nullable Status status() {
+        var fields = call(_ -> {}, "status");
+        return fields == null
+                ? null
+                : new Status(
+                        Boolean.parseBoolean(fields.getFirst()),
+                        new RestartHistory(
+                                Integer.parseInt(fields.get(1)), fields.get(2), fields.get(3)));
+    }
+
+    /** Waits for the cluster to be ready. Returns null if the supervisor exits first. */
+    public @Nullable Ready awaitReady(Consumer<String> progress) {
+        var fields = call(progress, "await");
+        return fields == null
+                ? null
+                : new Ready(fields.getFirst(), Boolean.parseBoolean(fields.get(1)));
+    }
+
+    /** Requests a stop and does not wait for it. Returns false if no supervisor responds. */
+    public boolean stop() {
+        return call(_ -> {}, "stop") != null;
+    }
+
+    /** Reports a startup step. Does nothing if no supervisor is running. */
+    public void reportProgress(String step) {
+        call(_ -> {}, "progress", step);
+    }
+
+    public void reportReady(Ready ready) {
+        call(_ -> {}, "ready", ready.message(), Boolean.toString(ready.servicesWork()));
+    }
+
+    void reportHeartbeat() {
+        call(_ -> {}, "heartbeat");
+    }
+
+    private @Nullable List<String> call(Consumer<String> progress, String... request) {
+        try {
+            return new ControlSocket(layout.supervisorSocket()).call(progress, request);
+        } catch (IOException noSupervisor) {
+            return null;
+        }
+    }
+}

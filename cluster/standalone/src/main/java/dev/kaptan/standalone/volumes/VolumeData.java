@@ -1,0 +1,248 @@
+package dev.kaptan.standalone.volumes;
+
+import static dev.kaptan.standalone.datadir.DataDirectoryLayout.children;
+
+import dev.kaptan.agent.copy.DirectoryCopier;
+import dev.kaptan.agent.volume.SafeTreeRemover;
+import dev.kaptan.linux.NativeFileDescriptor;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.DiskReserve;
+import dev.kaptan.standalone.platform.FileErrors;
+import dev.kaptan.standalone.platform.Platform;
+import dev.kaptan.state.restore.AtomicDirectoryReplacer;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * The directories of the PersistentVolumes and VolumeSnapshots of this host's nodes. A copy has the
+ * same layout as the data directory: {@code nodes/NODE/volumes/NAME} (ADR 79).
+ */
+public record VolumeData(Path dataDirectory) {
+
+    static final String NODES = "nodes";
+    static final String VOLUMES = "volumes";
+    private static final List<String> KINDS = List.of(VOLUMES, "snapshots");
+    private static final int ATTEMPTS = 3;
+
+    /** The copier recurses once per directory level. */
+    private static final long STACK_BYTES = 8 << 20;
+
+    private VolumeUsers users() {
+        return new VolumeUsers(new DataDirectoryLayout(dataDirectory));
+    }
+
+    /** Returns whether this host can copy volumes. Elsewhere, no container uses them. */
+    public static boolean isSupported() {
+        return Platform.current().isContainerHost();
+    }
+
+    /** Returns the directories that hold volumes or their snapshots, relative to the root. */
+    private static List<String> parents(Path root) throws IOException {
+        var parents = new ArrayList<String>();
+        for (var node : children(root.resolve(NODES))) {
+            if (Files.isDirectory(root.resolve(NODES).resolve(node))) {
+                KINDS.forEach(kind -> parents.add(NODES + "/" + node + "/" + kind));
+            }
+        }
+        return parents;
+    }
+
+    /** Returns the complete directories in a parent. */
+    static List<String> directoriesIn(Path parent) throws IOException {
+        return children(parent).stream()
+                .filter(name -> !name.startsWith("."))
+                .filter(name -> Files.isDirectory(parent.resolve(name), LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    /** Returns the number of volumes and VolumeSnapshots in a data directory or in a copy. */
+    public static int count(Path root) throws IOException {
+        int count = 0;
+        for (var parent : parents(root)) {
+            count += directoriesIn(root.resolve(parent)).size();
+        }
+        return count;
+    }
+
+    /** Returns whether {@link #copyTo} has written to the directory, even without any volume. */
+    public static boolean isSavedIn(Path directory) {
+        return Files.isDirectory(directory.resolve(NODES));
+    }
+
+    /**
+     * Copies all volumes as they are at one moment. The Pods that use them are paused during the
+     * copy, but not while it is written to disk.
+     */
+    public void copyTo(Path target) throws IOException {
+        createPrivate(target.resolve(NODES));
+        if (count(dataDirectory) == 0) {
+            return;
+        }
+        var run = Files.createDirectories(new DataDirectoryLayout(dataDirectory).run());
+        try (var lock =
+                FileChannel.open(
+                        run.resolve("copy.lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            lock.lock();
+            for (int attempt = 1; !copyPaused(target); attempt++) {
+                if (attempt == ATTEMPTS) {
+                    throw new IOException("containers keep starting, or cannot be paused");
+                }
+                SafeTreeRemover.remove(target, NODES);
+            }
+            sync(target);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot copy the volumes (%s): --without-volumes saves only the objects"
+                            .formatted(FileErrors.message(e)),
+                    e);
+        }
+    }
+
+    /** Returns false if a container ran during the copy, which may then be inconsistent. */
+    private boolean copyPaused(Path target) throws IOException {
+        var users = users();
+        users.resume();
+        var running = users.running();
+        var onExit = new Thread(this::resumeOnExit);
+        Runtime.getRuntime().addShutdownHook(onExit);
+        try {
+            if (!users.pause(running)) {
+                return false;
+            }
+            for (var parent : parents(dataDirectory)) {
+                copyAll(dataDirectory.resolve(parent), target.resolve(parent));
+            }
+
+        } finally {
+            users.resume();
+            Runtime.getRuntime().removeShutdownHook(onExit);
+        }
+        return running.containsAll(users.running());
+    }
+
+    private void resumeOnExit() {
+        try {
+            resumePods();
+        } catch (IOException e) {
+            System.err.println("kaptan: Pods stay paused until the next start: " + e.getMessage());
+        }
+    }
+
+    /** Resumes the Pods that an interrupted copy has left paused. */
+    public void resumePods() throws IOException {
+        users().resume();
+    }
+
+    private void copyAll(Path from, Path into) throws IOException {
+        createPrivate(into);
+        for (var name : directoriesIn(from)) {
+            var done = new CompletableFuture<Boolean>();
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("copy " + name)
+                    .stackSize(STACK_BYTES)
+                    .start(() -> copy(from.resolve(name), into.resolve(name), done));
+            try {
+                done.join();
+            } catch (CompletionException e) {
+                // A volume may be deleted during the copy.
+                if (Files.exists(from.resolve(name))) {
+                    throw new IOException(
+                            name
+                                    + ": "
+                                    + (e.getCause() instanceof Exception cause
+                                            ? FileErrors.message(cause)
+                                            : e.getMessage()),
+                            e);
+                }
+            }
+        }
+    }
+
+    private void copy(Path source, Path target, CompletableFuture<Boolean> done) {
+        var reserve = new DiskReserve(dataDirectory);
+        try {
+            DirectoryCopier.copyWithoutSync(
+                    source,
+                    target,
+                    () -> {
+                        if (reserve.isDiskFull()) {
+                            throw new IOException("the disk has no space for the copy");
+                        }
+                    });
+            done.complete(true);
+        } catch (IOException | RuntimeException | Error e) {
+            done.completeExceptionally(e);
+        }
+    }
+
+    static void createPrivate(Path directory) throws IOException {
+        Files.createDirectories(
+                directory,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (var opened = NativeFileDescriptor.read(directory)) {
+            opened.sync();
+        }
+    }
+
+    /** Returns the replacer of the store and the volumes, which are replaced together. */
+    public AtomicDirectoryReplacer replacer() throws IOException {
+        var names = new ArrayList<>(DataDirectoryLayout.STORES);
+        names.addAll(parents(dataDirectory));
+        return new AtomicDirectoryReplacer(dataDirectory, names);
+    }
+
+    /**
+     * Stages saved volumes as the replacement of all current ones, and then removes the containers
+     * that use those. The node agents must be stopped.
+     *
+     * @return the names to commit with {@link #replacer}
+     */
+    public List<String> stage(Path saved) throws IOException {
+        var names = new TreeSet<String>();
+        for (var root : List.of(saved, dataDirectory)) {
+            for (var parent : parents(root)) {
+                if (!directoriesIn(root.resolve(parent)).isEmpty()) {
+                    names.add(parent);
+                }
+            }
+        }
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        discardReplaced();
+        for (var name : names) {
+            var staged = replacer().stage(name);
+            Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwx------"));
+            copyAll(saved.resolve(name), staged);
+        }
+        sync(dataDirectory);
+        users().remove();
+        return List.copyOf(names);
+    }
+
+    /** Deletes the volumes that an earlier load or restore has replaced. */
+    public void discardReplaced() throws IOException {
+        for (var parent : parents(dataDirectory)) {
+            var directory = dataDirectory.resolve(parent);
+            SafeTreeRemover.remove(
+                    directory.resolveSibling(""), directory.getFileName() + ".replaced");
+        }
+    }
+}

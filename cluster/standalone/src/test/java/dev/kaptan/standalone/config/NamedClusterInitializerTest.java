@@ -1,0 +1,49 @@
+package dev.kaptan.standalone.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.standalone.datadir.ClusterMetadata;
+import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.ConfigFile;
+import dev.kaptan.standalone.datadir.DataDirectoryMarker;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+class NamedClusterInitializerTest {
+
+    @TempDir Path checkout;
+
+    private List<Integer> ports(String name, Map<ClusterSetting, String> flags) throws IOException {
+        var directory = checkout.resolve(".kaptan-" + name);
+        DataDirectoryMarker.claim(directory);
+        new NamedClusterInitializer(directory).prepare(name, flags);
+        var config = new ConfigFile(directory).read();
+        return List.of(
+                config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
+    }
+
+    @Test
+    void eachClusterGetsItsOwnPortsAndKeepsThem() throws IOException {
+        Files.writeString(
+                Files.createDirectory(checkout.resolve(".kaptan-earlier")).resolve("ports"),
+                "6543 2479\n");
+
+        var first = ports("first", Map.of());
+
+        assertThat(first).doesNotContain(6443, 2379, 6543, 2479);
+        assertThat(ports("second", Map.of())).doesNotContainAnyElementsOf(first);
+        assertThat(ports("first", Map.of())).isEqualTo(first);
+        assertThat(ports("third", Map.of(ClusterSetting.PORT, "21443")))
+                .startsWith(21443)
+                .doesNotContain(2379);
+        assertThat(ClusterMetadata.read(checkout.resolve(".kaptan-first")).name())
+                .isEqualTo("first");
+    }
+}

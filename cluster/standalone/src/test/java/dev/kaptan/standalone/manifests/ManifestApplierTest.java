@@ -1,0 +1,50 @@
+package dev.kaptan.standalone.manifests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.client.connect.Credentials;
+import dev.kaptan.client.connect.KubernetesClientFactory;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+
+class ManifestApplierTest {
+
+    private static final String CONFIG_MAP =
+            "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: default, name: %s}}";
+
+    @TempDir private Path folder;
+
+    @Test
+    void aFileThatFailsUnexpectedlyKeepsItsObjectsAndBlocksNoOther() throws Exception {
+        try (var server = new LoopbackServer(Clock.systemUTC());
+                var client =
+                        KubernetesClientFactory.open(
+                                new Credentials.Explicit(server.url(), null, null, null, null),
+                                "test")) {
+            var directory = new ManifestDirectory(folder);
+            Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("kept"));
+            ManifestApplier.of(client, directory, List.of("a.yaml"), List.of("a.yaml"));
+            Files.writeString(folder.resolve("a.yaml"), "&self {kind: List, items: [*self]}");
+            Files.writeString(folder.resolve("b.yaml"), CONFIG_MAP.formatted("added"));
+            var files = List.of("a.yaml", "b.yaml");
+
+            var result = ManifestApplier.of(client, directory, files, files);
+
+            assertThat(result.problems()).containsOnlyKeys("a.yaml");
+            assertThat(result.problems().get("a.yaml"))
+                    .singleElement()
+                    .asString()
+                    .contains("nested too deeply");
+            assertThat(client.configMaps().inNamespace("default").list().getItems())
+                    .extracting(each -> each.getMetadata().getName())
+                    .contains("kept", "added");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.kaptan.standalone.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+class PortPlannerTest {
+
+    private final PortPlanner planner = new PortPlanner(true);
+
+    /** A lower number is an older Service. */
+    private static Service service(int number, String type, ServicePort... ports) {
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("n")
+                .withName("s" + number)
+                .withCreationTimestamp("2026-01-01T00:00:%02dZ".formatted(number))
+                .endMetadata()
+                .withNewSpec()
+                .withType(type)
+                .withClusterIP("10.96.0." + number)
+                .withPorts(ports)
+                .endSpec()
+                .build();
+    }
+
+    private static ServicePort port(String protocol, int port, Integer nodePort) {
+        return new ServicePortBuilder()
+                .withProtocol(protocol)
+                .withPort(port)
+                .withNodePort(nodePort)
+                .build();
+    }
+
+    private static List<String> granted(List<PortPlanner.Claim> claims) {
+        return claims.stream()
+                .filter(claim -> claim.refusal() == null)
+                .map(claim -> claim.forward().key())
+                .toList();
+    }
+
+    @Test
+    void aLoadBalancerGetsItsPortAndANodePortServiceItsNodePort() {
+        var services =
+                List.of(
+                        service(1, "LoadBalancer", port("TCP", 53, 30001), port("UDP", 53, 30001)),
+                        service(2, "NodePort", port("TCP", 80, 30002)),
+                        service(3, "ClusterIP", port("TCP", 81, null)));
+
+        assertThat(granted(planner.plan(services, Set.of())))
+                .containsExactly(
+                        "53/TCP 10.96.0.1:53", "53/UDP 10.96.0.1:53", "30002/TCP 10.96.0.2:80");
+    }
+
+    @Test
+    void theLoadBalancerOfAnotherControllerGetsOnlyItsNodePort() {
+        var plain = service(1, "LoadBalancer", port("TCP", 80, 30001));
+        var withClass =
+                new ServiceBuilder(plain)
+                        .editSpec()
+                        .withLoadBalancerClass("example.com/lb")
+                        .endSpec()
+                        .build();
+
+        assertThat(granted(planner.plan(List.of(withClass), Set.of())))
+                .containsExactly("30001/TCP 10.96.0.1:80");
+        assertThat(granted(new PortPlanner(false).plan(List.of(plain), Set.of())))
+                .containsExactly("30001/TCP 10.96.0.1:80");
+    }
+
+    @Test
+    void theOldestServiceWinsAPortUnlessAnotherHasItAlready() {
+        var services =
+                List.of(
+                        service(2, "LoadBalancer", port("TCP", 80, null)),
+                        service(1, "LoadBalancer", port("TCP", 80, null)));
+
+        assertThat(planner.plan(services, Set.of()))
+                .extracting(PortPlanner.Claim::refusal)
+                .containsExactly(null, "the Service n/s1 uses it");
+        assertThat(granted(planner.plan(services, Set.of("80/TCP 10.96.0.2:80"))))
+                .containsExactly("80/TCP 10.96.0.2:80");
+    }
+
+    @Test
+    void aServiceWithManyPortsLeavesRoomForOthers() {
+        var many =
+                IntStream.rangeClosed(1, 1000)
+                        .mapToObj(number -> port("TCP", number, null))
+                        .toArray(ServicePort[]::new);
+        var services =
+                List.of(
+                        service(1, "LoadBalancer", many),
+                        service(2, "LoadBalancer", port("TCP", 900, null)));
+
+        assertThat(granted(planner.plan(services, Set.of())))
+                .hasSize(PortPlanner.MAX_PER_SERVICE + 1)
+                .contains("900/TCP 10.96.0.2:900");
+    }
+
+    @Test
+    void sctpIsRefusedWithAReason() {
+        assertThat(planner.plan(List.of(service(1, "NodePort", port("SCTP", 9, 30009))), Set.of()))
+                .extracting(PortPlanner.Claim::refusal)
+                .containsExactly("only TCP and UDP are supported");
+    }
+}
