@@ -1,7 +1,7 @@
 package dev.kaptan.cli.permissions;
 
-import dev.kaptan.api.engine.authorization.explain.TerminalSanitizer;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
+import dev.kaptan.api.engine.explain.TerminalSanitizer;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;

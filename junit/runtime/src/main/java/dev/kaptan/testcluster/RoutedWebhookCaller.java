@@ -1,7 +1,7 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.junit.internal.Registration;
 
 import org.jspecify.annotations.Nullable;

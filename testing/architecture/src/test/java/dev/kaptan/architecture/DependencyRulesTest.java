@@ -307,6 +307,16 @@ class DependencyRulesTest {
     }
 
     @Test
+    void theEnginesTopPackagesFormNoCycles() {
+        slices().matching("dev.kaptan.api.engine.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("..endpoints.loopback"), resideInAPackage(".."))
+                .because("the engine is read from storage upwards, one layer at a time")
+                .check(kaptan);
+    }
+
+    @Test
     void configurationPropertiesAreRecords() {
         classes()
                 .that()

@@ -4,7 +4,7 @@ import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.extension.webhook.WebhookLatencyTracker;
+import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.fairshare.FairShareLimiter;
 import dev.kaptan.service.http.ClientDisconnectDetector;

@@ -2,7 +2,7 @@ package dev.kaptan.gateway.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.service.httpclient.BoundedHttpCall;
 
 import java.io.IOException;

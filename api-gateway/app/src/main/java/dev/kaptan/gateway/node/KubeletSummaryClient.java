@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.webhook;
 
 import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.review.SelectorAttributes;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.rest.review.SelectorAttributes;
 import dev.kaptan.api.model.json.Json;
 
 import tools.jackson.databind.node.ObjectNode;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader.ComponentCheckResult;
+import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader.ComponentCheckResult;
 
 import org.junit.jupiter.api.Test;
 

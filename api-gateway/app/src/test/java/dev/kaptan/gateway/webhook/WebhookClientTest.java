@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsServer;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller.WebhookEndpoint;
-import dev.kaptan.api.engine.extension.webhook.WebhookClient;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
+import dev.kaptan.api.engine.webhook.WebhookCaller.WebhookEndpoint;
+import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.gateway.FakeHttpProxy;
 import dev.kaptan.gateway.TestPki;
 

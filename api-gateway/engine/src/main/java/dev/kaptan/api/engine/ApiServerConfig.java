@@ -4,11 +4,11 @@ import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.registry.componentstatus.ComponentHealthReader;
-import dev.kaptan.api.engine.registry.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.release.KubernetesRelease;
 
 import java.security.PrivateKey;

@@ -1,23 +1,23 @@
 package dev.kaptan.api.engine;
 
-import dev.kaptan.api.engine.authorization.review.ReviewHandler;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.api.engine.extension.metrics.MetricsApi;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.componentstatus.ComponentStatusHandler;
-import dev.kaptan.api.engine.registry.metrics.MetricsApi;
-import dev.kaptan.api.engine.registry.read.GetHandler;
-import dev.kaptan.api.engine.registry.read.ListHandler;
-import dev.kaptan.api.engine.registry.read.WatchHandler;
-import dev.kaptan.api.engine.registry.subresource.SubresourceDispatcher;
-import dev.kaptan.api.engine.registry.write.CreateHandler;
-import dev.kaptan.api.engine.registry.write.DeleteCollectionHandler;
-import dev.kaptan.api.engine.registry.write.DeleteHandler;
-import dev.kaptan.api.engine.registry.write.PatchHandler;
-import dev.kaptan.api.engine.registry.write.UpdateHandler;
-import dev.kaptan.api.engine.registry.write.WriteScope;
+import dev.kaptan.api.engine.rest.componentstatus.ComponentStatusHandler;
+import dev.kaptan.api.engine.rest.read.GetHandler;
+import dev.kaptan.api.engine.rest.read.ListHandler;
+import dev.kaptan.api.engine.rest.read.WatchHandler;
+import dev.kaptan.api.engine.rest.review.ReviewHandler;
+import dev.kaptan.api.engine.rest.subresource.SubresourceDispatcher;
+import dev.kaptan.api.engine.rest.write.CreateHandler;
+import dev.kaptan.api.engine.rest.write.DeleteCollectionHandler;
+import dev.kaptan.api.engine.rest.write.DeleteHandler;
+import dev.kaptan.api.engine.rest.write.PatchHandler;
+import dev.kaptan.api.engine.rest.write.UpdateHandler;
+import dev.kaptan.api.engine.rest.write.WriteScope;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 

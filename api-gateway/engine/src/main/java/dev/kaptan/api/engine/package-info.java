@@ -3,6 +3,10 @@
  * dev.kaptan.api.engine.endpoints.request.ApiRequest}s from a {@link
  * dev.kaptan.api.engine.storage.KeyValueStore}. It does not depend on Spring, and opens a port only
  * for tests ({@code loopback}).
+ *
+ * <p>Each package depends only on those before it: {@code storage}, {@code registry}, {@code
+ * webhook}, {@code authentication}, {@code endpoints}, {@code authorization}, {@code admission},
+ * {@code rest}, {@code explain}, {@code extension}, {@code bootstrap}.
  */
 @NullMarked
 package dev.kaptan.api.engine;

@@ -10,9 +10,9 @@ import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
 import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;

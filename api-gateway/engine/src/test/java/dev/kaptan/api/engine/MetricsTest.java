@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.json.Json;
 
 import org.junit.jupiter.api.AfterEach;

@@ -3,8 +3,8 @@ package dev.kaptan.api.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.bootstrap;
 
-import dev.kaptan.api.engine.registry.write.WritePipeline;
-import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.rest.write.WritePipeline;
+import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.slf4j.Logger;

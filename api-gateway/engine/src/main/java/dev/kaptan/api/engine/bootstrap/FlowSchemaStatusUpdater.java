@@ -2,10 +2,10 @@ package dev.kaptan.api.engine.bootstrap;
 
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.UpdateFunction;
-import dev.kaptan.api.engine.registry.write.WritePipeline;
-import dev.kaptan.api.engine.registry.write.WriteScope;
-import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.rest.write.UpdateFunction;
+import dev.kaptan.api.engine.rest.write.WritePipeline;
+import dev.kaptan.api.engine.rest.write.WriteScope;
+import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;

@@ -3,11 +3,11 @@ package dev.kaptan.api.engine.admission.webhook;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.UidGenerator;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.model.status.ApiException;
 
 import org.jspecify.annotations.Nullable;

@@ -21,7 +21,7 @@ public record PolicyRule(
 
     private static final String ALL = "*";
 
-    static List<PolicyRule> all(JsonNode role) {
+    public static List<PolicyRule> all(JsonNode role) {
         return role.path("rules").valueStream().map(PolicyRule::of).toList();
     }
 

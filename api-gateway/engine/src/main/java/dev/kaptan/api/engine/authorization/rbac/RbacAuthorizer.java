@@ -5,6 +5,8 @@ import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ServedResources;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -13,7 +15,7 @@ import java.util.List;
 public final class RbacAuthorizer implements Authorizer {
 
     private static final List<String> ALL = List.of("*");
-    static final List<PolicyRule> EVERYTHING =
+    public static final List<PolicyRule> EVERYTHING =
             List.of(
                     new PolicyRule(ALL, ALL, ALL, List.of(), List.of()),
                     new PolicyRule(ALL, List.of(), List.of(), List.of(), ALL));
@@ -52,6 +54,16 @@ public final class RbacAuthorizer implements Authorizer {
     /** Returns the roles that would allow a request if they were bound, least permissive first. */
     public List<CandidateRole> rolesAllowing(RequestInfo request) {
         return policy().allowing(request);
+    }
+
+    /** Returns the rules of a Role or ClusterRole, or null if it does not exist. */
+    public @Nullable List<PolicyRule> rulesOfRole(String namespace, String kind, String name) {
+        return policy().rules(namespace, kind, name);
+    }
+
+    /** Returns why a user may not grant the rules, or an empty string if they hold them all. */
+    public String describeEscalation(User user, String namespace, List<PolicyRule> granted) {
+        return EscalationMessage.describe(user, policy().held(user, namespace), granted);
     }
 
     RbacPolicy policy() {

@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
-import dev.kaptan.api.engine.extension.aggregation.AggregatedGroupVersion;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 

@@ -6,7 +6,6 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
-import dev.kaptan.api.engine.extension.aggregation.AggregatedGroupVersion;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.status.ApiException;

@@ -5,9 +5,9 @@ import com.sun.net.httpserver.HttpServer;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.extension.webhook.WebhookClient;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.webhook.WebhookClient;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 

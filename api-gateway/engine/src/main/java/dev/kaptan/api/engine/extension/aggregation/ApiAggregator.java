@@ -2,14 +2,15 @@ package dev.kaptan.api.engine.extension.aggregation;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kaptan.api.engine.endpoints.discovery.AggregatedGroupVersion;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
 import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.ObjectDeleter;
-import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.rest.write.ObjectDeleter;
+import dev.kaptan.api.engine.rest.write.WritePipeline;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;

@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.extension.aggregation;
 
+import dev.kaptan.api.engine.endpoints.discovery.AggregatedGroupVersion;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ApiServiceEndpointResolver.Resolution;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionDiscoveryCheck.DiscoveryResult;

@@ -2,12 +2,12 @@ package dev.kaptan.api.engine.extension.aggregation;
 
 import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.DeletionOptions;
-import dev.kaptan.api.engine.registry.write.ObjectDeleter;
-import dev.kaptan.api.engine.registry.write.UpdateFunction;
-import dev.kaptan.api.engine.registry.write.WritePipeline;
-import dev.kaptan.api.engine.registry.write.WriteScope;
-import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.rest.write.DeletionOptions;
+import dev.kaptan.api.engine.rest.write.ObjectDeleter;
+import dev.kaptan.api.engine.rest.write.UpdateFunction;
+import dev.kaptan.api.engine.rest.write.WritePipeline;
+import dev.kaptan.api.engine.rest.write.WriteScope;
+import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;

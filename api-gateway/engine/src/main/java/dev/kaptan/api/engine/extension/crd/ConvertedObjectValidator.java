@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 

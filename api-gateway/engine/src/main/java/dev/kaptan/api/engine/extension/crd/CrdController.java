@@ -2,8 +2,8 @@ package dev.kaptan.api.engine.extension.crd;
 
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
-import dev.kaptan.api.engine.registry.write.ObjectDeleter;
-import dev.kaptan.api.engine.registry.write.WritePipeline;
+import dev.kaptan.api.engine.rest.write.ObjectDeleter;
+import dev.kaptan.api.engine.rest.write.WritePipeline;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.engine.storage.cache.CacheSyncLoop;

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.model.json.Json;
 
 import java.util.random.RandomGenerator;

@@ -5,9 +5,9 @@ import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.TERMINA
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
-import dev.kaptan.api.engine.registry.write.DeletionOptions;
-import dev.kaptan.api.engine.registry.write.ObjectDeleter;
-import dev.kaptan.api.engine.registry.write.WriteTarget;
+import dev.kaptan.api.engine.rest.write.DeletionOptions;
+import dev.kaptan.api.engine.rest.write.ObjectDeleter;
+import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.engine.extension.webhook.WebhookCallException;
-import dev.kaptan.api.engine.extension.webhook.WebhookCaller;
-import dev.kaptan.api.engine.extension.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.engine.storage.object.UidGenerator;
+import dev.kaptan.api.engine.webhook.WebhookCallException;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.engine.webhook.WebhookEndpointResolver;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;

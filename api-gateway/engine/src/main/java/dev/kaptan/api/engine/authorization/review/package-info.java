@@ -1,5 +1,0 @@
-/** The review APIs for users, permissions and tokens. Reviews are evaluated and never stored. */
-@NullMarked
-package dev.kaptan.api.engine.authorization.review;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The read-only verbs get, list and watch, served from the watch cache. */
-@NullMarked
-package dev.kaptan.api.engine.registry.read;
-
-import org.jspecify.annotations.NullMarked;

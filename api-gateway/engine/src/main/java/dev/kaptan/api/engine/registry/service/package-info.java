@@ -1,5 +1,0 @@
-/** Cluster-wide allocation of Service IPs and node ports. Traffic routing happens elsewhere. */
-@NullMarked
-package dev.kaptan.api.engine.registry.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Serves subresources: scale, binding, finalize, tokens and streams. The main resources are served
- * elsewhere.
- */
-@NullMarked
-package dev.kaptan.api.engine.registry.subresource;
-
-import org.jspecify.annotations.NullMarked;

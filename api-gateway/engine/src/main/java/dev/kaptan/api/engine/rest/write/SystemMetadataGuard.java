@@ -1,0 +1,110 @@
+package dev.kaptan.api.engine.rest.write;
+
+import dev.kaptan.api.engine.registry.StoredObject;
+import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.api.engine.storage.object.StoredJsonCodec;
+import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.api.model.status.Status.Cause;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
+/** Protects the metadata fields that only the server may set. */
+final class SystemMetadataGuard {
+
+    private static final List<String> SYSTEM_FIELDS =
+            List.of(
+                    "uid",
+                    "creationTimestamp",
+                    "deletionTimestamp",
+                    "deletionGracePeriodSeconds",
+                    "generation");
+
+    private SystemMetadataGuard() {}
+
+    /**
+     * Removes the fields that clients cannot set from a new object, like upstream's
+     * WipeObjectMetaSystemFields.
+     */
+    static void wipe(ObjectNode object) {
+        MetadataFields.of(object)
+                .remove(
+                        List.of(
+                                "uid",
+                                "creationTimestamp",
+                                "deletionTimestamp",
+                                "deletionGracePeriodSeconds",
+                                "selfLink",
+                                "resourceVersion"));
+    }
+
+    /**
+     * Copies the system metadata from the old object to the updated one.
+     *
+     * @throws dev.kaptan.api.model.status.ApiException Conflict if the client's UID or
+     *     resourceVersion does not match
+     */
+    static void preserve(WriteTarget target, ObjectNode object, StoredObject old) {
+        ObjectNode metadata = MetadataFields.of(object);
+        ObjectNode oldMetadata = MetadataFields.of(old.object());
+        requireSameUid(target, metadata.path("uid"), oldMetadata.path("uid"));
+        requireRevision(target, object, old);
+        for (String field : SYSTEM_FIELDS) {
+            JsonNode value = oldMetadata.get(field);
+            if (value != null) {
+                metadata.set(field, value.deepCopy());
+            } else if (!field.startsWith("deletion") || metadata.path(field).isNull()) {
+                // A deletion mark that the client added stays, for validation to reject.
+                metadata.remove(field);
+            }
+        }
+        metadata.remove("selfLink");
+        metadata.put("resourceVersion", Long.toString(old.revision()));
+    }
+
+    /** Rejects a patch that changes the UID. In an update, the UID is a precondition instead. */
+    static void requireUnpatchedUid(WriteTarget target, ObjectNode patched, ObjectNode old) {
+        String uid = MetadataFields.uid(patched);
+        if (!uid.isEmpty() && !uid.equals(MetadataFields.uid(old))) {
+            var errors = new FieldErrors();
+            errors.invalid("metadata.uid", uid, "field is immutable");
+            throw target.invalid(errors.causes());
+        }
+    }
+
+    private static void requireSameUid(WriteTarget target, JsonNode given, JsonNode actual) {
+        if (!given.asString("").isEmpty() && !given.equals(actual)) {
+            throw target.conflict(
+                    "Precondition failed: UID in precondition: %s, UID in object meta: %s"
+                            .formatted(given.asString(), actual.asString("")));
+        }
+    }
+
+    private static void requireRevision(WriteTarget target, ObjectNode object, StoredObject old) {
+        long given = StoredJsonCodec.revisionOf(object);
+        String text = Json.text(object, "metadata", "resourceVersion");
+        if (given == 0 && !text.matches("0*")) {
+            var errors = new FieldErrors();
+            errors.invalid(
+                    "metadata.resourceVersion",
+                    text,
+                    "must be a resourceVersion that the server has returned");
+            throw target.invalid(errors.causes());
+        }
+        if (given == 0) {
+            if (!target.resource().kind().strategy().allowsUnconditionalUpdate()) {
+                throw target.invalid(
+                        List.of(
+                                new Cause(
+                                        "FieldValueInvalid",
+                                        "Invalid value: 0: must be specified for an update",
+                                        "metadata.resourceVersion")));
+            }
+        } else if (given != old.revision()) {
+            throw target.modified();
+        }
+    }
+}
