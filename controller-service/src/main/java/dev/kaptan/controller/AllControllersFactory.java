@@ -25,7 +25,6 @@ import dev.kaptan.controller.gateway.GatewayController;
 import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.loadbalancer.LoadBalancerController;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.LazyControlLoops;
 import dev.kaptan.controller.manager.ControlLoopFactory;
@@ -51,6 +50,7 @@ import dev.kaptan.controller.ttlafterfinished.TtlAfterFinishedController;
 import dev.kaptan.controller.volumeprotection.AttributesClassProtectionController;
 import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -187,8 +187,8 @@ final class AllControllersFactory implements ControlLoopFactory {
                             "node-lifecycle-controller",
                             (all, context) ->
                                     new NodeLifecycleController(
-                                            all.settings.nodeMonitorGracePeriod(),
-                                            all.settings.nodeEviction(),
+                                            all.settings.nodeLifecycle().monitorGracePeriod(),
+                                            all.settings.nodeLifecycle().eviction(),
                                             all.heartbeats,
                                             context)),
                     new Entry("ttl-controller", (all, context) -> new NodeTtlController(context)),
@@ -242,7 +242,8 @@ final class AllControllersFactory implements ControlLoopFactory {
                     new Entry(
                             "node-ipam-controller",
                             (all, context) ->
-                                    new NodeIpamController(all.settings.clusterCidr(), context)),
+                                    new NodeIpamController(
+                                            all.settings.network().clusterCidr(), context)),
                     new Entry(
                             "token-cleaner-controller",
                             (all, context) -> new BootstrapTokenController(context)),
@@ -304,15 +305,15 @@ final class AllControllersFactory implements ControlLoopFactory {
     }
 
     private void addBuiltInComponents(List<ControlLoop> loops, ControllerContext context) {
-        var loadBalancers = settings.loadBalancerCidr();
+        var loadBalancers = settings.network().loadBalancerCidr();
         if (loadBalancers != null && settings.runs(BuiltInComponent.SERVICELB)) {
             loops.add(new LoadBalancerController(loadBalancers, context));
         }
         if (loadBalancers != null && settings.runs(BuiltInComponent.INGRESS)) {
             loops.add(new IngressController(context));
         }
-        if (settings.clusterDns() != null) {
-            loops.add(new DnsServiceController(settings.clusterDns(), context));
+        if (settings.network().clusterDns() != null) {
+            loops.add(new DnsServiceController(settings.network().clusterDns(), context));
             // Run these controllers only with built-in DNS: like DNS, Gateways and volume snapshots
             // need Kaptan's node agents.
             if (settings.runs(BuiltInComponent.GATEWAY)) {

@@ -42,7 +42,7 @@ public final class ControllerManager implements AutoCloseable {
             ControllerFactory controllers,
             EventRecorder events,
             InstantSource clock) {
-        var heartbeats = new NodeHeartbeatTracker(settings.nodeMonitorGracePeriod());
+        var heartbeats = new NodeHeartbeatTracker(settings.nodeLifecycle().monitorGracePeriod());
         standbyInformers = election == null ? null : informers.get();
         if (standbyInformers != null) {
             heartbeats.watchLeases(standbyInformers, controllers.monotonicClock());

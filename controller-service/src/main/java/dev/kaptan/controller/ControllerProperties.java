@@ -4,6 +4,7 @@ import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -113,22 +114,25 @@ public record ControllerProperties(
      */
     ControllerSettings settings() throws IOException {
         return new ControllerSettings(
-                Ipv4Cidr.parse(clusterCidr),
-                loadBalancerCidr == null ? null : Ipv4Cidr.parse(loadBalancerCidr),
-                clusterDns,
+                new ControllerSettings.Network(
+                        Ipv4Cidr.parse(clusterCidr),
+                        loadBalancerCidr == null ? null : Ipv4Cidr.parse(loadBalancerCidr),
+                        clusterDns),
                 rootCa == null ? null : Files.readString(rootCa),
                 clusterSigning == null ? null : clusterSigning.authority(),
                 maxConcurrentWrites,
-                nodeMonitorGracePeriod,
-                new EvictionRates(
-                        nodeEvictionRate,
-                        secondaryNodeEvictionRate,
-                        unhealthyZoneThreshold,
-                        largeClusterSizeThreshold),
+                new ControllerSettings.NodeLifecycle(
+                        nodeMonitorGracePeriod,
+                        new EvictionRates(
+                                nodeEvictionRate,
+                                secondaryNodeEvictionRate,
+                                unhealthyZoneThreshold,
+                                largeClusterSizeThreshold)),
                 terminatedPodThreshold,
                 BuiltInComponent.parseAll(disable).stream()
                         .map(BuiltInComponent::key)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                Plugins.NONE);
     }
 
     private static void requireRange(String property, String range) {

@@ -4,6 +4,7 @@ import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,32 +14,60 @@ import java.util.Set;
 /**
  * The settings of the controllers, independent of Spring.
  *
- * @param clusterCidr the range from which Nodes get their Pod CIDRs
- * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null
- *     disables the load balancer, Ingress and Gateway controllers
- * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}; null creates none
  * @param rootCa the PEM text published in every namespace as {@code kube-root-ca.crt}; null
  *     publishes none
  * @param authority signs CertificateSigningRequests; null leaves them unsigned
  * @param maxConcurrentWrites the maximum number of concurrent writes across all controllers
- * @param nodeMonitorGracePeriod how long a Node may go without a heartbeat before it is considered
- *     unreachable
- * @param nodeEviction the rates at which Pods are evicted from unreachable Nodes
  * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
- * @param disabled the controllers that do not run, by their names in kube-controller-manager, and
- *     the {@linkplain BuiltInComponent#key components} that are off
+ * @param disabled the controllers that do not run, by their names in kube-controller-manager or
+ *     their plugin names, and the {@linkplain BuiltInComponent#key components} that are off
+ * @param plugins the added plugins, of which the controller manager runs the controllers
  */
 public record ControllerSettings(
-        Ipv4Cidr clusterCidr,
-        @Nullable Ipv4Cidr loadBalancerCidr,
-        @Nullable String clusterDns,
+        Network network,
         @Nullable String rootCa,
         @Nullable ClusterSigningCa authority,
         int maxConcurrentWrites,
-        Duration nodeMonitorGracePeriod,
-        EvictionRates nodeEviction,
+        NodeLifecycle nodeLifecycle,
         int terminatedPodThreshold,
-        Set<String> disabled) {
+        Set<String> disabled,
+        Plugins plugins) {
+
+    /**
+     * The addresses that controllers assign.
+     *
+     * @param clusterCidr the range from which Nodes get their Pod CIDRs
+     * @param loadBalancerCidr the range from which Services of type LoadBalancer get an IP; null
+     *     disables the load balancer, Ingress and Gateway controllers
+     * @param clusterDns the cluster IP of the Service {@code kube-system/kube-dns}; null creates
+     *     none
+     */
+    public record Network(
+            Ipv4Cidr clusterCidr,
+            @Nullable Ipv4Cidr loadBalancerCidr,
+            @Nullable String clusterDns) {}
+
+    /**
+     * The handling of unreachable Nodes.
+     *
+     * @param monitorGracePeriod how long a Node may go without a heartbeat before it is considered
+     *     unreachable
+     * @param eviction the rates at which Pods are evicted from unreachable Nodes
+     */
+    public record NodeLifecycle(Duration monitorGracePeriod, EvictionRates eviction) {}
+
+    /** Returns these settings with other added plugins. */
+    public ControllerSettings with(Plugins other) {
+        return new ControllerSettings(
+                network,
+                rootCa,
+                authority,
+                maxConcurrentWrites,
+                nodeLifecycle,
+                terminatedPodThreshold,
+                disabled,
+                other);
+    }
 
     boolean runs(BuiltInComponent component) {
         return !disabled.contains(component.key());

@@ -2,7 +2,6 @@ package dev.kaptan.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
@@ -10,6 +9,8 @@ import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -143,15 +144,16 @@ class ControllerAccountsTest {
 
     private static ControllerSettings settings() {
         return new ControllerSettings(
-                Ipv4Cidr.parse("10.244.0.0/16"),
-                Ipv4Cidr.parse("192.0.2.0/24"),
-                "10.96.0.10",
+                new ControllerSettings.Network(
+                        Ipv4Cidr.parse("10.244.0.0/16"),
+                        Ipv4Cidr.parse("192.0.2.0/24"),
+                        "10.96.0.10"),
                 "PEM",
                 null,
                 1,
-                Duration.ofDays(1),
-                EvictionRates.DEFAULT,
+                new ControllerSettings.NodeLifecycle(Duration.ofDays(1), EvictionRates.DEFAULT),
                 1,
-                Set.of());
+                Set.of(),
+                Plugins.NONE);
     }
 }

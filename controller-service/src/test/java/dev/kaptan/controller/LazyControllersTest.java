@@ -2,11 +2,11 @@ package dev.kaptan.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.LazyControlLoops;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ReplicationController;

@@ -1,6 +1,5 @@
 package dev.kaptan.gateway;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
@@ -17,6 +16,7 @@ import dev.kaptan.gateway.security.StaticTokenAuthenticator;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookTokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import io.micrometer.core.instrument.MeterRegistry;
 

@@ -18,6 +18,7 @@ import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.node.LocalEndpoints;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.plugin.Plugins;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -147,6 +148,7 @@ class EngineConfiguration {
                 usage,
                 new ComponentHealthChecker(local, properties.components()),
                 extensions,
-                properties.release());
+                properties.release(),
+                Plugins.NONE);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kaptan.cli.audit;
 
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.explain.TerminalSanitizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.cli.permissions.ResolvedBinding;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

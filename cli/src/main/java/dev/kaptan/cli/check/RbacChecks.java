@@ -1,8 +1,8 @@
 package dev.kaptan.cli.check;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.cli.check.CisBenchmarkFinding.Result;
 import dev.kaptan.cli.permissions.ResolvedBinding;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 

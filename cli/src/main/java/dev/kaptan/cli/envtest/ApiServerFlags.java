@@ -6,6 +6,7 @@ import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +127,8 @@ final class ApiServerFlags {
                 serviceCidr,
                 admission,
                 keys,
-                KubernetesRelease.parse(version.replaceFirst("^kube=", "")));
+                KubernetesRelease.parse(version.replaceFirst("^kube=", "")),
+                Plugins.NONE);
     }
 
     /** kube-api-test passes its RSA private key as the key file, and envtest a certificate. */

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.envtest;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.certificate.CertificateSubject;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;

@@ -1,7 +1,7 @@
 package dev.kaptan.cli.permissions;
 
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.attachdetach;
 
 import dev.kaptan.client.cache.CacheIndex;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;

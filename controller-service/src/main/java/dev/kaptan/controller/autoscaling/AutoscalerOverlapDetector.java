@@ -1,8 +1,8 @@
 package dev.kaptan.controller.autoscaling;
 
 import dev.kaptan.api.model.selector.LabelSelector;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;

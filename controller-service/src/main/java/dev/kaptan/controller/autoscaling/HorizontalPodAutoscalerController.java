@@ -3,15 +3,15 @@ package dev.kaptan.controller.autoscaling;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.certificates;
 
-import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;

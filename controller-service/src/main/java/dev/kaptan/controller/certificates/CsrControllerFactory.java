@@ -1,7 +1,7 @@
 package dev.kaptan.controller.certificates;
 
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 /** Creates the controllers that approve, sign and clean up CertificateSigningRequests. */
 public final class CsrControllerFactory {

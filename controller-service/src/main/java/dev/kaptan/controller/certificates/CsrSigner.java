@@ -1,7 +1,7 @@
 package dev.kaptan.controller.certificates;
 
 import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestBuilder;

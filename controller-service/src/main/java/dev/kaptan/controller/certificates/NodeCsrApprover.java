@@ -1,6 +1,6 @@
 package dev.kaptan.controller.certificates;
 
-import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.certificate.CertificateRequest;
 
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;

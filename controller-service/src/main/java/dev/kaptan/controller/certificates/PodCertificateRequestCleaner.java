@@ -1,12 +1,12 @@
 package dev.kaptan.controller.certificates;
 
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.PodCertificateRequest;
 

@@ -1,15 +1,15 @@
 package dev.kaptan.controller.component;
 
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.gateway.GatewayController;
 import dev.kaptan.controller.ingress.IngressController;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.helpers.BuiltInComponent;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

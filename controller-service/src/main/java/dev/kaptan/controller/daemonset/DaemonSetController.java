@@ -2,14 +2,10 @@ package dev.kaptan.controller.daemonset;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
-import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
@@ -17,6 +13,10 @@ import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.revisions.ControllerRevisionHistory;
 import dev.kaptan.controller.revisions.ControllerRevisions;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.EventType;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.endpointslice;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 

@@ -3,10 +3,10 @@ package dev.kaptan.controller.endpointslice;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -2,9 +2,9 @@ package dev.kaptan.controller.garbagecollector;
 
 import dev.kaptan.client.connect.InvalidNameException;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventType;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.client.workqueue.WorkQueue;
+import dev.kaptan.plugin.controller.EventType;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -3,12 +3,12 @@ package dev.kaptan.controller.garbagecollector;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import java.time.Duration;
 

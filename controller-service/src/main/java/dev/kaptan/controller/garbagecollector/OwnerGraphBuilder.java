@@ -2,12 +2,12 @@ package dev.kaptan.controller.garbagecollector;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.dynamic.ApiResource;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.HasMetadata;

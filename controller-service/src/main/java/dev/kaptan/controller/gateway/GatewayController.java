@@ -2,7 +2,6 @@ package dev.kaptan.controller.gateway;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayApiInformers;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.GatewayServiceMetadata;
@@ -10,11 +9,12 @@ import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,10 +2,10 @@ package dev.kaptan.controller.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.GatewayProblem;
 import dev.kaptan.client.gateway.ResolvedGateway;
 import dev.kaptan.client.gateway.ResolvedListener;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.GatewayStatus;

@@ -2,13 +2,13 @@ package dev.kaptan.controller.loadbalancer;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;

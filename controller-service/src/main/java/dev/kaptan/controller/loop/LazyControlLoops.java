@@ -2,7 +2,8 @@ package dev.kaptan.controller.loop;
 
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.manager;
 
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import java.util.List;
 

@@ -4,9 +4,9 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
+import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,7 +1,7 @@
 package dev.kaptan.controller.ownership;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.workqueue.DelayScheduler;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import java.time.Duration;
 import java.time.Instant;

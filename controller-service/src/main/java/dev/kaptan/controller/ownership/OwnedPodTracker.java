@@ -2,12 +2,12 @@ package dev.kaptan.controller.ownership;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;

@@ -1,11 +1,11 @@
 package dev.kaptan.controller.ownership;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

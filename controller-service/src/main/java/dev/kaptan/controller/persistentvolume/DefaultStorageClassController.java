@@ -3,10 +3,10 @@ package dev.kaptan.controller.persistentvolume;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.persistentvolume;
 
 import dev.kaptan.client.cache.CacheIndex;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.volume.VolumeCandidateIndex;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

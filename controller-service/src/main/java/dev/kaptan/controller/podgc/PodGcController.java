@@ -5,12 +5,12 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

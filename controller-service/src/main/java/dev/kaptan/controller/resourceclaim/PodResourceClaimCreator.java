@@ -6,8 +6,8 @@ import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodResourceClaim;

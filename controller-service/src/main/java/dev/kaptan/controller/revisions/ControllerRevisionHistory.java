@@ -2,11 +2,11 @@ package dev.kaptan.controller.revisions;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.ControllerRefManager;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;

@@ -1,12 +1,12 @@
 package dev.kaptan.controller.services;
 
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,8 +1,8 @@
 package dev.kaptan.controller.services;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

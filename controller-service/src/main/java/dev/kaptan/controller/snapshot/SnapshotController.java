@@ -1,17 +1,17 @@
 package dev.kaptan.controller.snapshot;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Node;

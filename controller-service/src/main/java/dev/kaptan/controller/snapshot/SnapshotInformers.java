@@ -2,10 +2,10 @@ package dev.kaptan.controller.snapshot;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.controller.directory.VolumeNodeResolver;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Node;

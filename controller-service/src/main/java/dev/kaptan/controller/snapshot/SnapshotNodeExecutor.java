@@ -4,11 +4,11 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.volume.PersistentVolumeMatcher;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.directory.NodeDirectoryRef;
 import dev.kaptan.controller.directory.PerNodeConcurrencyLimiter;
 import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.snapshot;
 
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 

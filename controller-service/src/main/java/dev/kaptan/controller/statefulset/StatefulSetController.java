@@ -2,12 +2,9 @@ package dev.kaptan.controller.statefulset;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.client.workqueue.ReconcileResult;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
@@ -15,6 +12,9 @@ import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.RejectedPodBackoff;
 import dev.kaptan.controller.revisions.ControllerRevisionHistory;
 import dev.kaptan.controller.revisions.ControllerRevisions;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;

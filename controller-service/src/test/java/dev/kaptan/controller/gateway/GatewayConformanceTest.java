@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.controller.component.DisabledComponentCleaner;
 import dev.kaptan.controller.ingress.IngressController;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -8,7 +8,7 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.controller.loop.ControlLoop;
+import dev.kaptan.plugin.controller.ControlLoop;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

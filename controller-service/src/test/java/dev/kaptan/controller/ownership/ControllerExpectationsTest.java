@@ -2,7 +2,7 @@ package dev.kaptan.controller.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -10,10 +10,10 @@ import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.controller.loop.ControlLoop;
 import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.controller.pods.PodStatusQueries;
+import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

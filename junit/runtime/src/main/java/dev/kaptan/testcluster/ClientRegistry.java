@@ -1,7 +1,7 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.gateway.RequestInterceptor;
 import dev.kaptan.testcluster.http.RequestRouter;

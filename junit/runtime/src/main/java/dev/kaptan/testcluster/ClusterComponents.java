@@ -13,6 +13,7 @@ import dev.kaptan.controller.ControllerManager;
 import dev.kaptan.controller.ControllerSettings;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.helpers.net.Ipv4Cidr;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 import dev.kaptan.scheduler.process.SchedulerSettings;
@@ -144,21 +145,23 @@ final class ClusterComponents implements AutoCloseable {
                         Duration.ofMillis(100),
                         standard.config().profiles(),
                         List.of()),
-                standard.parallelBindings());
+                standard.parallelBindings(),
+                Plugins.NONE);
     }
 
     private static ControllerSettings settings(Set<String> disabled) {
         return new ControllerSettings(
-                Ipv4Cidr.parse(SimulatedNodes.POD_RANGE),
-                Ipv4Cidr.parse("192.0.2.0/24"),
-                null,
+                new ControllerSettings.Network(
+                        Ipv4Cidr.parse(SimulatedNodes.POD_RANGE),
+                        Ipv4Cidr.parse("192.0.2.0/24"),
+                        null),
                 null,
                 null,
                 MAX_CONCURRENT_WRITES,
-                NEVER,
-                EvictionRates.DEFAULT,
+                new ControllerSettings.NodeLifecycle(NEVER, EvictionRates.DEFAULT),
                 TERMINATED_POD_THRESHOLD,
-                disabled);
+                disabled,
+                Plugins.NONE);
     }
 
     SimulatedNodes nodes() {

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.scheduler.device.ClaimAllocation;
 import dev.kaptan.scheduler.device.InformerDeviceLookup;
 import dev.kaptan.scheduler.loop.DeviceBinder;

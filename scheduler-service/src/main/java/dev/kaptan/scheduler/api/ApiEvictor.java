@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.api;
 
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.plugin.controller.EventType;
 import dev.kaptan.scheduler.loop.Evictor;
 import dev.kaptan.scheduler.model.PodId;
 import dev.kaptan.scheduler.model.PodInfo;

@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.boot;
 
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.service.HostName;
@@ -55,7 +56,8 @@ public record SchedulerProperties(
     SchedulerSettings settings() {
         return config == null
                 ? new SchedulerSettings(schedulerName, percentageOfNodesToScore, parallelBindings)
-                : new SchedulerSettings(SchedulerConfig.read(config), parallelBindings);
+                : new SchedulerSettings(
+                        SchedulerConfig.read(config), parallelBindings, Plugins.NONE);
     }
 
     /** Returns the configured identity, or generates a unique one. */

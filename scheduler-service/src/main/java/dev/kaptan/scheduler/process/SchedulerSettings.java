@@ -1,13 +1,15 @@
 package dev.kaptan.scheduler.process;
 
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 
 /**
  * The scheduler's settings, independent of how it is launched.
  *
  * @param parallelBindings the maximum number of concurrent bindings
+ * @param plugins the added plugins, of which the scheduler uses its own
  */
-public record SchedulerSettings(SchedulerConfig config, int parallelBindings) {
+public record SchedulerSettings(SchedulerConfig config, int parallelBindings, Plugins plugins) {
 
     /** The default settings. */
     public static final SchedulerSettings STANDARD =
@@ -21,7 +23,15 @@ public record SchedulerSettings(SchedulerConfig config, int parallelBindings) {
      */
     public SchedulerSettings(
             String schedulerName, int percentageOfNodesToScore, int parallelBindings) {
-        this(SchedulerConfig.of(schedulerName, percentageOfNodesToScore), parallelBindings);
+        this(
+                SchedulerConfig.of(schedulerName, percentageOfNodesToScore),
+                parallelBindings,
+                Plugins.NONE);
+    }
+
+    /** Returns these settings with other added plugins. */
+    public SchedulerSettings with(Plugins other) {
+        return new SchedulerSettings(config, parallelBindings, other);
     }
 
     /** Returns the name of the first profile. */

@@ -3,8 +3,8 @@ package dev.kaptan.scheduler.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.config.ExtenderSettings;

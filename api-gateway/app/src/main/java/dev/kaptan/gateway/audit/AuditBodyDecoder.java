@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.audit;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.protobuf.ProtobufDecoder;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

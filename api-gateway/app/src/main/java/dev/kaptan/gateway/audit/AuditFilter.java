@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.AuditBodyRecorder;
 import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.gateway.reload.ConfigFileWatcher;
 import dev.kaptan.gateway.reload.ReloadListener;
+import dev.kaptan.plugin.authentication.User;
 
 import io.micrometer.core.instrument.MeterRegistry;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

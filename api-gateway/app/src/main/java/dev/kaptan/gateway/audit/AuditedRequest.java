@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.gateway.audit.AuditPolicy.RequestAuditConfig;
 import dev.kaptan.gateway.http.AuditBodyRecorder;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

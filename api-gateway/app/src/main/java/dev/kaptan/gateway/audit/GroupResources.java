@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.audit;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.authorization;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.node.ObjectNode;
 

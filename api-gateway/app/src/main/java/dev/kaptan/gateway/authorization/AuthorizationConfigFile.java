@@ -5,8 +5,6 @@ import static dev.kaptan.gateway.config.StrictConfigReader.require;
 import static dev.kaptan.gateway.config.StrictConfigReader.requireKnown;
 import static dev.kaptan.gateway.config.StrictConfigReader.required;
 
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.gateway.config.StrictConfigReader;
@@ -14,6 +12,8 @@ import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.authorization;
 
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.authorization.UnionAuthorizer;
 import dev.kaptan.gateway.reload.DerivedValue;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import java.util.List;
 import java.util.function.Supplier;

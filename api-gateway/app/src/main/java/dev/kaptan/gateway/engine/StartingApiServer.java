@@ -1,14 +1,14 @@
 package dev.kaptan.gateway.engine;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

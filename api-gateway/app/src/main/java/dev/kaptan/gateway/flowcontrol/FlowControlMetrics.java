@@ -2,8 +2,8 @@ package dev.kaptan.gateway.flowcontrol;
 
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.RequestClassification;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.flowcontrol;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -1,6 +1,5 @@
 package dev.kaptan.gateway.flowcontrol;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.RequestClassification;
 import dev.kaptan.api.model.status.ApiException;
@@ -8,6 +7,7 @@ import dev.kaptan.gateway.flowcontrol.queueset.FlowControlGate;
 import dev.kaptan.gateway.flowcontrol.queueset.SeatTicket;
 import dev.kaptan.gateway.http.FlowControlSeat;
 import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.plugin.authentication.User;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.flowcontrol;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.gateway.http.LongRunningTracker;
 import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.gateway.http.RequestLifecycleFilter;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

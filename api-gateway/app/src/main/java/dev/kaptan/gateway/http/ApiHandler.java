@@ -1,12 +1,12 @@
 package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.fairshare.FairShareLimiter;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.http.ClientDisconnectDetector;
 
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.http;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 /** Counts active watches and streams. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.http;
 
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.engine.extension.aggregation.ExtensionServerInvoker;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.RootCause;
 import dev.kaptan.service.httpclient.Http1Response;
 

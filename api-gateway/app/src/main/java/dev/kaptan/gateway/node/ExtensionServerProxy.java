@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.ApiHandler;
 import dev.kaptan.gateway.http.LongRunningTracker;
+import dev.kaptan.plugin.authentication.User;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

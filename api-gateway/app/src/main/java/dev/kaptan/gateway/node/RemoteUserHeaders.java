@@ -3,7 +3,7 @@ package dev.kaptan.gateway.node;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
 
 import java.util.ArrayList;
 import java.util.List;

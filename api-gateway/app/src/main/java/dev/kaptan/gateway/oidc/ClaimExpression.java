@@ -1,6 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.cel.program.CelProgram;
 import dev.kaptan.cel.program.CompileException;
 import dev.kaptan.cel.program.ExpressionEnvironment;
@@ -10,6 +9,7 @@ import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CelNull;
 import dev.kaptan.cel.value.CostBudget;
 import dev.kaptan.cel.value.CostExceededException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 
 import tools.jackson.databind.JsonNode;
 

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

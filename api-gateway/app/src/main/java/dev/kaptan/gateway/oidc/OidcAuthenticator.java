@@ -6,8 +6,8 @@ import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;

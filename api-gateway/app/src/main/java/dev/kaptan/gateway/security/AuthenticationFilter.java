@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.plugin.authentication.User;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationProvider;

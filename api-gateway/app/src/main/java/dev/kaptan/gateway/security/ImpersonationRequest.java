@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.ImpersonationPermissions;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -1,9 +1,9 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authorization.AuthorizationDecision;

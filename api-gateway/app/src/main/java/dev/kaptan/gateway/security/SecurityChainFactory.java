@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.security;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.gateway.audit.AuditFilter;
 import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
 
 import jakarta.servlet.Filter;
 

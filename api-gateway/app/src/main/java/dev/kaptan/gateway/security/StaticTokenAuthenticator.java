@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.security;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.tls.TlsContexts;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.Sha256;
 import dev.kaptan.service.certificate.CertificateSubject;
 

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.trace;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.trace.OtlpTraceEndpoint;
 
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;

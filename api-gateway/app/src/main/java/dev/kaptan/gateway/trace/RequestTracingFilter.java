@@ -1,10 +1,10 @@
 package dev.kaptan.gateway.trace;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import io.micrometer.tracing.Link;
 import io.micrometer.tracing.Span;

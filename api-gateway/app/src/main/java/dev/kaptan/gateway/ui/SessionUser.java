@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.ui;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
 
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.gateway.ui;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
 
 import org.jspecify.annotations.Nullable;
 

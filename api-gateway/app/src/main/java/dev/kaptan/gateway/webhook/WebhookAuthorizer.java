@@ -1,11 +1,11 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

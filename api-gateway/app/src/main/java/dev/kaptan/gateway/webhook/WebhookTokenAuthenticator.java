@@ -1,8 +1,8 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;

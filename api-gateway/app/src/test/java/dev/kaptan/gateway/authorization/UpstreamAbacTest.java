@@ -3,11 +3,11 @@ package dev.kaptan.gateway.authorization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.ApiServer;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,7 @@ class EngineStarterTest {
             var authorizer = start.get().authorizer();
             assertThat(authorizer.authorize(User.anonymous(), request("/livez").info()))
                     .isInstanceOf(
-                            dev.kaptan.api.engine.authorization.Authorizer.Decision.Allowed.class);
+                            dev.kaptan.plugin.authorization.Authorizer.Decision.Allowed.class);
             var admin = User.of("admin", User.MASTERS_GROUP);
             assertThatThrownBy(() -> authorizer.authorize(admin, request("/metrics").info()))
                     .isInstanceOf(ApiException.class);

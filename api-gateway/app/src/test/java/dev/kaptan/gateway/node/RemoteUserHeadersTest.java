@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.Test;
 

@@ -18,10 +18,10 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,14 +3,14 @@ package dev.kaptan.gateway.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.webhook.WebhookAuthorizer.WebhookSettings;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package dev.kaptan.gateway.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
 import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
@@ -10,6 +9,8 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -36,6 +37,8 @@ import java.util.random.RandomGenerator;
  * @param components reads the health of the other components
  * @param extensions connects to the servers behind APIServices
  * @param release the Kubernetes release whose API is served
+ * @param plugins the added admission plugins, authenticators and authorizers, and the controllers
+ *     that get a ClusterRole
  */
 public record ApiServerConfig(
         KeyValueStore store,
@@ -55,7 +58,8 @@ public record ApiServerConfig(
         KubeletStatsReader usage,
         ComponentHealthReader components,
         AggregationConfig extensions,
-        KubernetesRelease release) {
+        KubernetesRelease release,
+        Plugins plugins) {
 
     public ApiServerConfig {
         tokenAuthenticators = List.copyOf(tokenAuthenticators);

@@ -33,11 +33,10 @@ import dev.kaptan.api.engine.admission.quota.ResourceQuotaAdmission;
 import dev.kaptan.api.engine.admission.webhook.AdmissionWebhookInvoker;
 import dev.kaptan.api.engine.admission.webhook.MutatingAdmissionWebhook;
 import dev.kaptan.api.engine.admission.webhook.ValidatingAdmissionWebhook;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
+import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authentication.token.BootstrapTokenAuthenticator;
 import dev.kaptan.api.engine.authentication.token.ServiceAccountTokenService;
 import dev.kaptan.api.engine.authentication.token.TokenKeys;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.authorization.UnionAuthorizer;
 import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
@@ -53,7 +52,6 @@ import dev.kaptan.api.engine.endpoints.flowcontrol.FlowRulesCache;
 import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.explain.AccessExplainer;
 import dev.kaptan.api.engine.extension.aggregation.ApiAggregator;
 import dev.kaptan.api.engine.extension.crd.CrdController;
@@ -99,6 +97,9 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.CelValidationRuleCompiler;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +156,7 @@ final class ApiServerEngine implements ApiServer {
         this.tokens =
                 new ServiceAccountTokenService(resources, tokenKeys, keys.issuer(), config.clock());
         this.ownTokens =
-                TokenAuthenticator.union(
+                TokenAuthenticators.union(
                         List.of(
                                 withServerAudience(
                                         new BootstrapTokenAuthenticator(resources, config.clock())),
@@ -262,7 +263,7 @@ final class ApiServerEngine implements ApiServer {
     }
 
     private TokenAuthenticator withServerAudience(TokenAuthenticator agnostic) {
-        return TokenAuthenticator.withAudience(tokens.issuer(), agnostic);
+        return TokenAuthenticators.withAudience(tokens.issuer(), agnostic);
     }
 
     private ResourceRequestDispatcher requests(
@@ -284,7 +285,7 @@ final class ApiServerEngine implements ApiServer {
                 new ReviewHandler(
                         authorizer,
                         roles,
-                        TokenAuthenticator.union(authenticators),
+                        TokenAuthenticators.union(authenticators),
                         config.clock()),
                 new MetricsApi(resources, config.usage(), config.clock()),
                 new ComponentStatusHandler(health::storeFailure, config.components(), encoder));

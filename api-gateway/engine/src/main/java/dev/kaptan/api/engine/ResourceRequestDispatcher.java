@@ -2,7 +2,6 @@ package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.extension.metrics.MetricsApi;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -20,6 +19,7 @@ import dev.kaptan.api.engine.rest.write.UpdateHandler;
 import dev.kaptan.api.engine.rest.write.WriteScope;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;
 import java.util.Set;

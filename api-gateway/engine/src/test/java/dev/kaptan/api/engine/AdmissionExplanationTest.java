@@ -8,9 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

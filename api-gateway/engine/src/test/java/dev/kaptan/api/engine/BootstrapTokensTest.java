@@ -3,8 +3,8 @@ package dev.kaptan.api.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

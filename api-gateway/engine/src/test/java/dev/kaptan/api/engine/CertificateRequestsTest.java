@@ -4,8 +4,8 @@ import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.operator.OperatorCreationException;

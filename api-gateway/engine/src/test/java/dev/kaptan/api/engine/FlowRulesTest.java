@@ -5,11 +5,11 @@ import static dev.kaptan.api.engine.TestServer.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterAll;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kaptan.api.engine.TestServer.Call;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

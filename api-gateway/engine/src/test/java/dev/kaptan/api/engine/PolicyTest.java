@@ -5,9 +5,9 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.TestServer.Call;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
+import dev.kaptan.plugin.authentication.User;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

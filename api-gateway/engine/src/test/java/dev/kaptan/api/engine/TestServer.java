@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
@@ -22,6 +21,8 @@ import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -177,7 +178,8 @@ final class TestServer implements AutoCloseable {
                                 usage,
                                 TestServer::components,
                                 extensions,
-                                release));
+                                release,
+                                Plugins.NONE));
         awaitReadiness();
     }
 

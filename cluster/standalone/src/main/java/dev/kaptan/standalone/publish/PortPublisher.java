@@ -7,7 +7,7 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.client.workqueue.ReconcileResult;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.ObjectIsolation;

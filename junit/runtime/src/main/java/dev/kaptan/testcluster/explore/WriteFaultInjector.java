@@ -1,12 +1,12 @@
 package dev.kaptan.testcluster.explore;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.junit.internal.InjectionPoint;
 import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.junit.internal.RunSettings;
+import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.testcluster.gateway.ClientRequest;
 import dev.kaptan.testcluster.gateway.ClusterGateway;

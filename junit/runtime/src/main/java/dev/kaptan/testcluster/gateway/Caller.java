@@ -1,7 +1,7 @@
 package dev.kaptan.testcluster.gateway;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.plugin.authentication.User;
 
 /**
  * A client of the cluster.

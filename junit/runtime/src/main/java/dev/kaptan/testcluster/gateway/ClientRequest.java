@@ -1,8 +1,8 @@
 package dev.kaptan.testcluster.gateway;
 
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.testcluster.timeline.Author;
 
 import tools.jackson.databind.JsonNode;

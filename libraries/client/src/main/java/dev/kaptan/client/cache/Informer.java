@@ -1,5 +1,7 @@
 package dev.kaptan.client.cache;
 
+import dev.kaptan.plugin.cache.ObjectKey;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 import java.time.Duration;

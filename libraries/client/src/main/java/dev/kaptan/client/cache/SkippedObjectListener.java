@@ -1,5 +1,6 @@
 package dev.kaptan.client.cache;
 
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,5 +1,7 @@
 package dev.kaptan.client.event;
 
+import dev.kaptan.plugin.controller.EventType;
+
 import io.fabric8.kubernetes.api.model.ObjectReference;
 
 import java.util.Objects;

@@ -4,6 +4,7 @@ import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.event.EventBacklog.PendingEvent;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.plugin.controller.EventType;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.api.model.Event;
@@ -209,7 +210,7 @@ public final class EventRecorder implements AutoCloseable {
                 .withName(pending.name())
                 .endMetadata()
                 .withInvolvedObject(event.regarding())
-                .withType(event.type().wire())
+                .withType(event.type() == EventType.NORMAL ? "Normal" : "Warning")
                 .withReason(event.reason())
                 .withMessage(event.message())
                 .withNewSource(event.source(), host.isEmpty() ? null : host)

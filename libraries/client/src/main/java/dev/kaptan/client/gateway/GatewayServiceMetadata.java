@@ -1,7 +1,7 @@
 package dev.kaptan.client.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.Gateway;

@@ -2,8 +2,8 @@ package dev.kaptan.client.gateway;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;

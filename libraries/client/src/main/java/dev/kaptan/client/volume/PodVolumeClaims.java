@@ -1,7 +1,7 @@
 package dev.kaptan.client.volume;
 
 import dev.kaptan.client.cache.CacheIndex;
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;

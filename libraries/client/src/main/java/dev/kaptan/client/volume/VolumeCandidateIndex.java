@@ -2,8 +2,8 @@ package dev.kaptan.client.volume;
 
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

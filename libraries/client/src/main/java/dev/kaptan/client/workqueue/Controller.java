@@ -1,6 +1,8 @@
 package dev.kaptan.client.workqueue;
 
 import dev.kaptan.client.meta.FailureMessage;
+import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.plugin.controller.Reconciler;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;

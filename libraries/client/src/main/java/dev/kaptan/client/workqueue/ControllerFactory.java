@@ -1,6 +1,7 @@
 package dev.kaptan.client.workqueue;
 
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.plugin.controller.Reconciler;
 
 import io.micrometer.core.instrument.MeterRegistry;
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.inprocess.InProcessRequest;
 import dev.kaptan.service.inprocess.InProcessResponse;
 import dev.kaptan.service.inprocess.ResponsePipe;

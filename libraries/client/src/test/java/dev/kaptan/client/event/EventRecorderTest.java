@@ -3,6 +3,7 @@ package dev.kaptan.client.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.plugin.controller.EventType;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;

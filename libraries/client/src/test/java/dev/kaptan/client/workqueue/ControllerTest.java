@@ -2,6 +2,9 @@ package dev.kaptan.client.workqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.controller.ReconcileResult;
+import dev.kaptan.plugin.controller.Reconciler;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;

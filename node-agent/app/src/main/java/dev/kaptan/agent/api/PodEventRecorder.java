@@ -2,8 +2,8 @@ package dev.kaptan.agent.api;
 
 import dev.kaptan.agent.worker.PodEventSink;
 import dev.kaptan.client.event.EventRecorder;
-import dev.kaptan.client.event.EventType;
 import dev.kaptan.client.meta.ObjectReferences;
+import dev.kaptan.plugin.controller.EventType;
 
 import io.fabric8.kubernetes.api.model.Pod;
 

@@ -3,9 +3,9 @@ package dev.kaptan.network.dns;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.network.proxy.EndpointSliceIndex;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;

@@ -2,7 +2,6 @@ package dev.kaptan.network.gateway;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.HostnameMatcher;
 import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.HttpProxyServer;
@@ -14,6 +13,7 @@ import dev.kaptan.network.passthrough.ServerNameRouter;
 import dev.kaptan.network.passthrough.TlsPassthroughServer;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

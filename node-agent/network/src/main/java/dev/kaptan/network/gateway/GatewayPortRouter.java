@@ -1,6 +1,5 @@
 package dev.kaptan.network.gateway;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.gateway.BackendTlsPolicies;
 import dev.kaptan.client.gateway.GatewayReferenceResolver;
 import dev.kaptan.client.gateway.GatewayRoute;
@@ -12,6 +11,7 @@ import dev.kaptan.client.gateway.RouteKind;
 import dev.kaptan.network.http.HttpRouter;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -13,7 +13,6 @@ import dev.kaptan.client.gateway.ResolvedListener;
 import dev.kaptan.client.gateway.ResolvedRoute;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.EndpointBalancer;
@@ -22,6 +21,7 @@ import dev.kaptan.network.http.NetworkPolicyCheck;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

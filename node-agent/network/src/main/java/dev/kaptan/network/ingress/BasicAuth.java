@@ -3,9 +3,9 @@ package dev.kaptan.network.ingress;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.Sha256;
 
 import io.fabric8.kubernetes.api.model.Secret;

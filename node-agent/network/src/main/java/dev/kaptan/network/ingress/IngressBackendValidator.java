@@ -1,7 +1,7 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.ingress.IngressClasses;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;

@@ -2,10 +2,10 @@ package dev.kaptan.network.ingress;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.TlsCertificate;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,10 +1,10 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.ProxyTimeouts;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;

@@ -2,14 +2,12 @@ package dev.kaptan.network.ingress;
 
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.ReferencedObjects;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.http.BackendSelector;
 import dev.kaptan.network.http.EndpointBalancer;
@@ -23,6 +21,8 @@ import dev.kaptan.network.http.SniKeyManager;
 import dev.kaptan.network.http.TlsSecretCache;
 import dev.kaptan.network.proxy.HostProxyEndpoint;
 import dev.kaptan.network.proxy.ServiceProxy;
+import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

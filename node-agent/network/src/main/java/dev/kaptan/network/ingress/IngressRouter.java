@@ -1,8 +1,8 @@
 package dev.kaptan.network.ingress;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,13 +3,13 @@ package dev.kaptan.network.policy;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.InformerRegistration;
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.network.event.WarningEventReporter;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftRuleSource;
 import dev.kaptan.network.proxy.ProxySettings;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;

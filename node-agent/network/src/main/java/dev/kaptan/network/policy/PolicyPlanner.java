@@ -1,10 +1,10 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.policy.NftIntervalSet.Range;
 import dev.kaptan.network.proxy.NftElement;
 import dev.kaptan.network.proxy.NftElementClaim;
 import dev.kaptan.network.proxy.NftObject;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.jspecify.annotations.Nullable;
 

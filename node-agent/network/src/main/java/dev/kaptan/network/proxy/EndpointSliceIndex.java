@@ -2,7 +2,7 @@ package dev.kaptan.network.proxy;
 
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 

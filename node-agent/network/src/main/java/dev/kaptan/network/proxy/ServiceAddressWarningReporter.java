@@ -1,7 +1,7 @@
 package dev.kaptan.network.proxy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.event.WarningEventReporter;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 

@@ -3,7 +3,7 @@ package dev.kaptan.network.proxy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.RetryingSocketBinder;
 
 import java.io.Closeable;

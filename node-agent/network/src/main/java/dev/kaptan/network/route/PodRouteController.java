@@ -7,8 +7,8 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.client.workqueue.ReconcileResult;
 import dev.kaptan.network.proxy.PrivilegedHostAccess;
+import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,7 +1,7 @@
 package dev.kaptan.network.dns;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.proxy.EndpointSliceIndex;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;

@@ -2,7 +2,7 @@ package dev.kaptan.network.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -1,6 +1,6 @@
 package dev.kaptan.network.http;
 
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import java.io.IOException;
 import java.time.Duration;

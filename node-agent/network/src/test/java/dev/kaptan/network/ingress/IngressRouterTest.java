@@ -2,10 +2,10 @@ package dev.kaptan.network.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.ingress.IngressHostOwnership.CertificateCandidate;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.Secret;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.BackendProtocol;
 import dev.kaptan.network.http.ForwardOptions;
 import dev.kaptan.network.http.IncomingRequest;
 import dev.kaptan.network.http.ProxyTimeouts;
 import dev.kaptan.network.http.RoutingDecision;
+import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.service.ObjectIsolation;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

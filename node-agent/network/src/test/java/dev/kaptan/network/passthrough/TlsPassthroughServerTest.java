@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

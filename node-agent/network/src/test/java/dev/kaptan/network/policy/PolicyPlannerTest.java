@@ -2,8 +2,8 @@ package dev.kaptan.network.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;

@@ -1,8 +1,8 @@
 package dev.kaptan.network.policy;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.network.proxy.NftElementClaim;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;

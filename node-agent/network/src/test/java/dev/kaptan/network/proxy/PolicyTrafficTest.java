@@ -2,10 +2,10 @@ package dev.kaptan.network.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.policy.Packet;
 import dev.kaptan.network.policy.RandomPolicyChanges;
 import dev.kaptan.network.policy.ReferenceCluster;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;

@@ -7,7 +7,6 @@ import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
@@ -23,6 +22,8 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.MeasurementSample;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.authentication.User;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -181,6 +182,7 @@ public final class AdmissionPolicyBenchmark implements Benchmark {
                         KubeletStatsReader.NONE,
                         ComponentHealthReader.NONE,
                         AggregationConfig.NONE,
-                        KubernetesRelease.DEFAULT));
+                        KubernetesRelease.DEFAULT,
+                        Plugins.NONE));
     }
 }

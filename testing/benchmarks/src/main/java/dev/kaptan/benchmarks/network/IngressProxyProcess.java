@@ -1,10 +1,10 @@
 package dev.kaptan.benchmarks.network;
 
-import dev.kaptan.client.cache.ObjectKey;
 import dev.kaptan.network.http.BackendEndpoint;
 import dev.kaptan.network.http.HttpProxyServer;
 import dev.kaptan.network.http.RoutingDecision;
 import dev.kaptan.network.http.ServiceBackend;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import org.slf4j.LoggerFactory;
 

@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

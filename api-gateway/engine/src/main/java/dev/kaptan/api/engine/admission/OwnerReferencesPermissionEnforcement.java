@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.kaptan.api.engine.authorization;
 
+import dev.kaptan.plugin.authorization.Authorizer;
+
 import java.util.List;
 
 /** Selects the authorizers that a server uses, and their order. */

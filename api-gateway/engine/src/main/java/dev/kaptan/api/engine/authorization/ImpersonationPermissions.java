@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.authorization;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
 package dev.kaptan.api.engine.authorization;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.bootstrap;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.bootstrap.DeletedDefaultsRestorer.BuiltInObject;
 import dev.kaptan.api.engine.extension.aggregation.LocalApiServices;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -14,6 +13,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import tools.jackson.databind.node.ObjectNode;

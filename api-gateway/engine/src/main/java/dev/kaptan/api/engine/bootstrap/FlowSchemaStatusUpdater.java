@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.bootstrap;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.write.UpdateFunction;
 import dev.kaptan.api.engine.rest.write.WritePipeline;
@@ -10,6 +9,7 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

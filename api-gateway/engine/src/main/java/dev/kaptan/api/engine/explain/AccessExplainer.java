@@ -2,9 +2,6 @@ package dev.kaptan.api.engine.explain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.ImpersonationPermissions;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.authorization.rbac.CandidateRole;
@@ -15,11 +12,14 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.explain;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.rbac.CandidateRole;
 import dev.kaptan.api.engine.authorization.rbac.GrantedRole;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

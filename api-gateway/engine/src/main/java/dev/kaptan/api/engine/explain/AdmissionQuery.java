@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.explain;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.explain;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;
 

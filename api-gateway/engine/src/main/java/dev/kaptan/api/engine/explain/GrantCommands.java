@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.explain;
 
 import dev.kaptan.api.engine.authorization.rbac.CandidateRole;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;
 import java.util.Locale;

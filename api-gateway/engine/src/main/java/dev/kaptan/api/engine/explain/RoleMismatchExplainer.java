@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.explain;
 
 import dev.kaptan.api.engine.authorization.rbac.GrantedRole;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.List;
 

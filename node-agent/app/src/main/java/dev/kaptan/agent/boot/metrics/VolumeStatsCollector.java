@@ -3,7 +3,7 @@ package dev.kaptan.agent.boot.metrics;
 import dev.kaptan.agent.stats.VolumeStats;
 import dev.kaptan.agent.stats.VolumeStatsCache;
 import dev.kaptan.agent.stats.VolumeStatsCache.PvcStats;
-import dev.kaptan.client.cache.ObjectKey;
+import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;

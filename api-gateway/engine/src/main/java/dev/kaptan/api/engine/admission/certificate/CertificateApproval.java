@@ -2,7 +2,7 @@ package dev.kaptan.api.engine.admission.certificate;
 
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 /**
  * Allows only users with the {@code approve} permission for its signer to approve or deny a

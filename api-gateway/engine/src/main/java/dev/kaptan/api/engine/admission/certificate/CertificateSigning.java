@@ -2,8 +2,8 @@ package dev.kaptan.api.engine.admission.certificate;
 
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import org.jspecify.annotations.Nullable;
 

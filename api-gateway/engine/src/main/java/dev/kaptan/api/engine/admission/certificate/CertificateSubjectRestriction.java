@@ -3,8 +3,8 @@ package dev.kaptan.api.engine.admission.certificate;
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.certificate.CertificateRequest;
 import dev.kaptan.service.certificate.MalformedCsrException;
 

@@ -2,14 +2,14 @@ package dev.kaptan.api.engine.admission.certificate;
 
 import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.certificate.CertificateRequest;
 import dev.kaptan.service.certificate.MalformedCsrException;
 

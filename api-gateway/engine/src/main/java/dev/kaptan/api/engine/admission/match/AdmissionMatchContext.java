@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
@@ -12,6 +11,7 @@ import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cel.schema.JsonToCelConverter;
 import dev.kaptan.cel.value.CelNull;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import org.jspecify.annotations.Nullable;
 

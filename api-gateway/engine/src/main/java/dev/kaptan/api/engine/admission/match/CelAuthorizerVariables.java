@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission.match;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.cel.library.AuthorizationCheck;
 import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
 import dev.kaptan.cel.library.AuthorizationCheck.Decision;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.Map;
 

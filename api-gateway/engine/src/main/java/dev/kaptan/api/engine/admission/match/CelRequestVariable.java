@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission.match;
 
 import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.cel.schema.SchemaType;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;
 

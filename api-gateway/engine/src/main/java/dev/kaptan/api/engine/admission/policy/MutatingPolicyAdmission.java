@@ -4,8 +4,8 @@ import dev.kaptan.api.engine.admission.AdmissionPlugin;
 import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;

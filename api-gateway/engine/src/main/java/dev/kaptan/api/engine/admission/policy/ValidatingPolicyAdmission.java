@@ -7,10 +7,10 @@ import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
 import dev.kaptan.api.engine.admission.policy.PolicyParamResolver.PolicyParameter;
 import dev.kaptan.api.engine.admission.policy.ValidatingPolicyEvaluator.ValidationFailure;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import tools.jackson.databind.node.ArrayNode;
 

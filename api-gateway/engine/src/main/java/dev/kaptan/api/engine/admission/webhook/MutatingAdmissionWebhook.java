@@ -6,10 +6,10 @@ import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.mutation.MutatorReinvocationTracker;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import java.util.List;
 

@@ -5,11 +5,11 @@ import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
-import dev.kaptan.api.engine.authorization.Authorizer;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.jspecify.annotations.Nullable;

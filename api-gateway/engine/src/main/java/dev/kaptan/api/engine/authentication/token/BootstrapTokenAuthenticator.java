@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.authentication.token;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.bootstrap.BootstrapToken;
 
 import org.jspecify.annotations.Nullable;

@@ -2,16 +2,16 @@ package dev.kaptan.api.engine.authentication.token;
 
 import com.nimbusds.jwt.SignedJWT;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authentication.token.TokenClaims.BoundObjectRef;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;

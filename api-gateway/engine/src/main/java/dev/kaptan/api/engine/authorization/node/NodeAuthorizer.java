@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.authorization.node;
 
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.authorization.node;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.authorization.rbac;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.rbac.RbacPolicy.EffectiveRules;
+import dev.kaptan.plugin.authentication.User;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.authorization.rbac;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.endpoints.flowcontrol;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.JsonNode;
 

@@ -4,7 +4,6 @@ import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.ApiServerConfig;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
@@ -19,6 +18,7 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.CpuQuota;
 
 import java.security.GeneralSecurityException;
@@ -91,7 +91,8 @@ public final class InMemoryApiServer implements AutoCloseable {
                 KubeletStatsReader.NONE,
                 ComponentHealthReader.NONE,
                 AggregationConfig.NONE,
-                settings.release());
+                settings.release(),
+                settings.plugins());
     }
 
     private static ServiceAccountKeys generateKeys() {

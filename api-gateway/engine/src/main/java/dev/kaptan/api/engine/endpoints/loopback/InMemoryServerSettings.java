@@ -3,6 +3,7 @@ package dev.kaptan.api.engine.endpoints.loopback;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,8 @@ public record InMemoryServerSettings(
         String serviceCidr,
         AdmissionConfig admission,
         @Nullable ServiceAccountKeys serviceAccounts,
-        KubernetesRelease release) {
+        KubernetesRelease release,
+        Plugins plugins) {
 
     /** Returns settings with the default Service CIDR and admission plugins. */
     public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
@@ -33,12 +35,19 @@ public record InMemoryServerSettings(
                 "10.96.0.0/16",
                 AdmissionConfig.BUILT_IN,
                 null,
-                KubernetesRelease.DEFAULT);
+                KubernetesRelease.DEFAULT,
+                Plugins.NONE);
     }
 
     /** Returns these settings for a server of another Kubernetes release. */
     public InMemoryServerSettings with(KubernetesRelease other) {
         return new InMemoryServerSettings(
-                clock, port, rbac, serviceCidr, admission, serviceAccounts, other);
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, other, plugins);
+    }
+
+    /** Returns these settings with other added plugins. */
+    public InMemoryServerSettings with(Plugins other) {
+        return new InMemoryServerSettings(
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, release, other);
     }
 }

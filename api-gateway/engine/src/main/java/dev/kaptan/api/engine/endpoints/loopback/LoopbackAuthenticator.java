@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.endpoints.loopback;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.endpoints.request;
 
-import dev.kaptan.api.engine.authentication.User;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 /**
  * One request to the API server, after authentication. Only {@code user} is trusted.

@@ -2,6 +2,7 @@ package dev.kaptan.api.engine.endpoints.request;
 
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.selector.FieldSelector;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import java.util.Arrays;
 import java.util.List;

@@ -6,7 +6,6 @@ import dev.kaptan.api.engine.endpoints.discovery.AggregatedGroupVersion;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Content;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Document;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.write.ObjectDeleter;
@@ -16,6 +15,7 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.extension.ApiServiceStrategy;
+import dev.kaptan.plugin.authorization.RequestInfo;
 import dev.kaptan.service.ObjectIsolation;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.extension.aggregation;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.write.DeletionOptions;
 import dev.kaptan.api.engine.rest.write.ObjectDeleter;
@@ -11,6 +10,7 @@ import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;
 

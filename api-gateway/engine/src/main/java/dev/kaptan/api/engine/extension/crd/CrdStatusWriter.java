@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.write.UpdateFunction;
 import dev.kaptan.api.engine.rest.write.WritePipeline;
 import dev.kaptan.api.engine.rest.write.WriteScope;
 import dev.kaptan.api.engine.rest.write.WriteTarget;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ObjectNode;
 

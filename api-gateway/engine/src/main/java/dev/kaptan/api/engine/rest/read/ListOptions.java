@@ -1,13 +1,13 @@
 package dev.kaptan.api.engine.rest.read;
 
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.cache.ObjectSelection;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.rest.review;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

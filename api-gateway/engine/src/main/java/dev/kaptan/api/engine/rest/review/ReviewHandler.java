@@ -1,11 +1,5 @@
 package dev.kaptan.api.engine.rest.review;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticator;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.Identity;
-import dev.kaptan.api.engine.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.api.engine.authentication.User;
-import dev.kaptan.api.engine.authorization.Authorizer;
-import dev.kaptan.api.engine.authorization.Authorizer.Decision;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.endpoints.output.OutputFormat;
@@ -18,6 +12,12 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.TokenAuthenticator;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.rest.review;
 
-import dev.kaptan.api.engine.authentication.User;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

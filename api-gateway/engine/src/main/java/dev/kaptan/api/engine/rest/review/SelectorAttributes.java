@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.rest.review;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.meta.LabelSelectorValidation;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.FieldErrors;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

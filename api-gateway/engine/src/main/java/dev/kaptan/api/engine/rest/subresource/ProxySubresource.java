@@ -3,13 +3,13 @@ package dev.kaptan.api.engine.rest.subresource;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.kaptan.api.engine.authorization.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.endpoints.request.RequestInfo;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

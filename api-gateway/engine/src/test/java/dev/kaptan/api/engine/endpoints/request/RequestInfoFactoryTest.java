@@ -2,6 +2,8 @@ package dev.kaptan.api.engine.endpoints.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.authorization.RequestInfo;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.api.engine.endpoints.request;
+package dev.kaptan.plugin.authorization;
 
 import java.util.Arrays;
 
@@ -34,6 +34,7 @@ public record RequestInfo(
         String fieldSelector,
         String labelSelector) {
 
+    /** Creates the attributes of a request without selectors. */
     public RequestInfo(
             boolean resourceRequest,
             String verb,

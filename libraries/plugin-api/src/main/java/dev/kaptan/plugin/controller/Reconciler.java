@@ -1,4 +1,4 @@
-package dev.kaptan.client.workqueue;
+package dev.kaptan.plugin.controller;
 
 /**
  * Brings the object identified by a key to its desired state.
@@ -8,7 +8,8 @@ package dev.kaptan.client.workqueue;
 @FunctionalInterface
 public interface Reconciler<K> {
     /**
-     * Reconciles the key once. Never called concurrently for the same key.
+     * Reconciles the key once. Never called concurrently for the same key. The object may have been
+     * deleted. The thread is interrupted when the controller stops.
      *
      * @throws Exception to retry after the key's backoff
      */

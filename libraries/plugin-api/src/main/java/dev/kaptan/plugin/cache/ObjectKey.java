@@ -1,4 +1,4 @@
-package dev.kaptan.client.cache;
+package dev.kaptan.plugin.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param namespace null for cluster-scoped objects
  */
 public record ObjectKey(@Nullable String namespace, String name) {
+    /** Rejects a null name. */
     public ObjectKey {
         Objects.requireNonNull(name, "name");
     }
@@ -40,6 +41,7 @@ public record ObjectKey(@Nullable String namespace, String name) {
         return namespace;
     }
 
+    /** Returns {@code namespace/name}, or only the name of a cluster-scoped object. */
     @Override
     public String toString() {
         return namespace == null ? name : namespace + "/" + name;

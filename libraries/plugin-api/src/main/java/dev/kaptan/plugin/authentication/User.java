@@ -1,4 +1,4 @@
-package dev.kaptan.api.engine.authentication;
+package dev.kaptan.plugin.authentication;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +16,23 @@ import java.util.Map;
  */
 public record User(String name, String uid, List<String> groups, Map<String, List<String>> extra) {
 
+    /** The name of the user of a request without credentials. */
     public static final String ANONYMOUS = "system:anonymous";
+
+    /** The group of the anonymous user. */
     public static final String UNAUTHENTICATED_GROUP = "system:unauthenticated";
+
+    /** The group of every other user. */
     public static final String AUTHENTICATED_GROUP = "system:authenticated";
+
+    /** The group whose requests bypass authorization. */
     public static final String MASTERS_GROUP = "system:masters";
 
+    /**
+     * Copies the groups and attributes.
+     *
+     * @throws IllegalArgumentException if the name is empty
+     */
     public User {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("name of a user must not be empty");
@@ -29,10 +41,12 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
         extra = Map.copyOf(extra);
     }
 
+    /** Returns a user without a UID and further attributes. */
     public static User of(String name, String... groups) {
         return new User(name, "", List.of(groups), Map.of());
     }
 
+    /** Returns the user of a request without credentials. */
     public static User anonymous() {
         return of(ANONYMOUS, UNAUTHENTICATED_GROUP);
     }

@@ -1,4 +1,4 @@
-package dev.kaptan.client.workqueue;
+package dev.kaptan.plugin.controller;
 
 import java.time.Duration;
 
