@@ -6,8 +6,8 @@ import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
@@ -67,7 +67,7 @@ class CsiSchedulingTest {
                         .formatted(name));
     }
 
-    private static PodInfo using(String pod, String... claims) {
+    private static CachedPod using(String pod, String... claims) {
         return TestPods.rules(
                 TestPods.pod(pod),
                 new SchedulingConstraints(
@@ -81,7 +81,7 @@ class CsiSchedulingTest {
                                 .toList()));
     }
 
-    private String decide(PodInfo pod) throws Exception {
+    private String decide(CachedPod pod) throws Exception {
         try (var storage = new UpstreamStorage(Map.of("objects", objects))) {
             var schedulingAlgorithm =
                     new SchedulingAlgorithm(

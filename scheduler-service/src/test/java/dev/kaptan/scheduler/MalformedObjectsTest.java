@@ -8,7 +8,7 @@ import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.reader.PodReader;
@@ -78,7 +78,7 @@ class MalformedObjectsTest {
                     random);
     private final Preemption preemption =
             new Preemption(StandardPlugins.filters(), DisruptionBudgetLookup.NONE, random);
-    private final List<PodInfo> bound = new ArrayList<>();
+    private final List<CachedPod> bound = new ArrayList<>();
     private int read;
 
     @SuppressWarnings("unchecked") // JSON object keys are strings
@@ -97,7 +97,7 @@ class MalformedObjectsTest {
         }
     }
 
-    private ScheduleResult decide(PodInfo pod) {
+    private ScheduleResult decide(CachedPod pod) {
         var snapshot = cluster.snapshotFor(pod);
         var scheduleResult = schedulingAlgorithm.schedulePod(pod, snapshot);
         if (scheduleResult instanceof ScheduleResult.Unschedulable(var diagnosis)) {

@@ -2,12 +2,12 @@ package dev.kaptan.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 import dev.kaptan.scheduler.reader.PodReader;
 
@@ -38,7 +38,7 @@ class ResourceClaimSchedulingTest {
         objects.add(Serialization.unmarshal("---\n" + yaml, Map.class));
     }
 
-    private static PodInfo pod(String claims, String statuses) {
+    private static CachedPod pod(String claims, String statuses) {
         var yaml =
                 """
                 {kind: Pod, metadata: {namespace: default, name: p, uid: u-p},
@@ -49,11 +49,11 @@ class ResourceClaimSchedulingTest {
         return PodReader.read(Serialization.unmarshal("---\n" + yaml, Pod.class));
     }
 
-    private static PodInfo using(String claim) {
+    private static CachedPod using(String claim) {
         return pod("[{name: gpu, resourceClaimName: " + claim + "}]", "[]");
     }
 
-    private ScheduleResult decision(PodInfo pod) throws Exception {
+    private ScheduleResult decision(CachedPod pod) throws Exception {
         try (var storage = new UpstreamStorage(Map.of("objects", objects))) {
             return new SchedulingAlgorithm(
                             StandardPlugins.filters(
@@ -65,7 +65,7 @@ class ResourceClaimSchedulingTest {
         }
     }
 
-    private String decide(PodInfo pod) throws Exception {
+    private String decide(CachedPod pod) throws Exception {
         return switch (decision(pod)) {
             case ScheduleResult.Scheduled place -> place.nodeName();
             case ScheduleResult.Unschedulable nowhere -> nowhere.diagnosis().message();

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
@@ -15,8 +15,8 @@ public final class TestPods {
 
     private TestPods() {}
 
-    public static PodInfo pod(String name) {
-        return new PodInfo(
+    public static CachedPod pod(String name) {
+        return new CachedPod(
                 new PodId("default", name, "uid-" + name),
                 Map.of(),
                 null,
@@ -28,9 +28,9 @@ public final class TestPods {
                 PodSchedulingState.NEW);
     }
 
-    public static PodInfo priority(PodInfo pod, int priority) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod priority(CachedPod pod, int priority) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 pod.owner(),
                 priority,
@@ -41,9 +41,9 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo labels(PodInfo pod, Map<String, String> labels) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod labels(CachedPod pod, Map<String, String> labels) {
+        return new CachedPod(
+                pod.id(),
                 labels,
                 pod.owner(),
                 pod.priority(),
@@ -54,9 +54,9 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo owner(PodInfo pod, String owner) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod owner(CachedPod pod, String owner) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 owner,
                 pod.priority(),
@@ -67,9 +67,9 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo demand(PodInfo pod, PodResourceDemand demand) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod demand(CachedPod pod, PodResourceDemand demand) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 pod.owner(),
                 pod.priority(),
@@ -80,15 +80,15 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo withRequests(PodInfo pod, long cpuMillis, long memoryBytes) {
+    public static CachedPod withRequests(CachedPod pod, long cpuMillis, long memoryBytes) {
         var requests = new ComputeResourceAmounts(cpuMillis, memoryBytes, 0, Map.of());
         return demand(
                 pod, new PodResourceDemand(requests, cpuMillis, memoryBytes, List.of(), List.of()));
     }
 
-    public static PodInfo rules(PodInfo pod, SchedulingConstraints rules) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod rules(CachedPod pod, SchedulingConstraints rules) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 pod.owner(),
                 pod.priority(),
@@ -99,9 +99,9 @@ public final class TestPods {
                 pod.stage());
     }
 
-    public static PodInfo stage(PodInfo pod, PodSchedulingState stage) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod stage(CachedPod pod, PodSchedulingState stage) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 pod.owner(),
                 pod.priority(),
@@ -112,13 +112,13 @@ public final class TestPods {
                 stage);
     }
 
-    public static PodInfo gated(PodInfo pod, String... gates) {
+    public static CachedPod gated(CachedPod pod, String... gates) {
         return stage(pod, new PodSchedulingState(null, false, false, List.of(gates), null, 1));
     }
 
-    public static PodInfo withSchedulerName(PodInfo pod, String schedulerName) {
-        return new PodInfo(
-                pod.name(),
+    public static CachedPod withSchedulerName(CachedPod pod, String schedulerName) {
+        return new CachedPod(
+                pod.id(),
                 pod.labels(),
                 pod.owner(),
                 pod.priority(),

@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler;
 
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.reader.NodeReader;
 import dev.kaptan.scheduler.reader.PodReader;
 
@@ -20,7 +20,7 @@ final class UpstreamCluster {
             Map.of("cpu", "4", "memory", "8Gi", "pods", "110", "ephemeral-storage", "100Gi");
 
     final SchedulerCache state = new SchedulerCache();
-    final PodInfo pod;
+    final CachedPod pod;
 
     UpstreamCluster(Map<String, Object> input) {
         part(input, "nodes")

@@ -1,13 +1,14 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.scheduler.loop.Binder;
-import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.scheduler.loop.UnknownOutcomeException;
 
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** Binds Pods through the {@code pods/binding} subresource. */
-public final class ApiBinder implements Binder {
+public final class ApiBinder implements BindPlugin {
 
     private final KubernetesClient client;
     private final RawApiRequestSender requests;
@@ -18,7 +19,7 @@ public final class ApiBinder implements Binder {
     }
 
     @Override
-    public void bind(PodId pod, String nodeName) {
+    public boolean bind(PodInfo pod, String nodeName) {
         String path = "/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name() + "/binding";
         try {
             requests.send("POST", path, "application/json", binding(pod, nodeName));
@@ -29,9 +30,10 @@ public final class ApiBinder implements Binder {
                         : new UnknownOutcomeException(rejected);
             }
         }
+        return true;
     }
 
-    private String binding(PodId pod, String nodeName) {
+    private String binding(PodInfo pod, String nodeName) {
         var binding =
                 new BindingBuilder()
                         .withNewMetadata()
@@ -52,7 +54,7 @@ public final class ApiBinder implements Binder {
      * Returns whether the Pod is bound to the Node, since a binding may succeed even if its
      * response is lost.
      */
-    private boolean isBound(PodId pod, String nodeName) {
+    private boolean isBound(PodInfo pod, String nodeName) {
         try {
             var current = client.pods().inNamespace(pod.namespace()).withName(pod.name()).get();
             return current != null

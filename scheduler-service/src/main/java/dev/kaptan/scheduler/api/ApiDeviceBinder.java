@@ -3,11 +3,12 @@ package dev.kaptan.scheduler.api;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.plugin.cache.ObjectKey;
+import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.scheduler.device.ClaimAllocation;
 import dev.kaptan.scheduler.device.InformerDeviceLookup;
 import dev.kaptan.scheduler.loop.DeviceBinder;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -50,17 +51,21 @@ public final class ApiDeviceBinder implements DeviceBinder {
     }
 
     @Override
-    public @Nullable Reservation reserve(PodInfo pod, String nodeName) {
+    public @Nullable Reservation reserve(PodInfo info, String nodeName) {
+        var pod = CachedPod.of(info);
+        if (pod.rules().devices().isEmpty() && pod.demand().requests().extended().isEmpty()) {
+            return null;
+        }
         var node = nodes.apply(nodeName);
         var allocations = node == null ? null : devices.reserve(pod, node);
         if (allocations == null) {
-            return null;
+            throw new IllegalStateException("devices were allocated elsewhere in the meantime");
         }
-        return allocations.isEmpty() ? Reservation.EMPTY : new ClaimReservation(pod, allocations);
+        return allocations.isEmpty() ? null : new ClaimReservation(pod, allocations);
     }
 
     @Override
-    public void releaseIdle(PodInfo pod) {
+    public void releaseIdle(CachedPod pod) {
         for (ResourceClaim claim : devices.deallocatableClaims(pod)) {
             try {
                 var released = claimWriter.deallocate(claim);
@@ -72,29 +77,29 @@ public final class ApiDeviceBinder implements DeviceBinder {
     }
 
     private final class ClaimReservation implements Reservation {
-        private final PodInfo pod;
+        private final CachedPod pod;
         private final List<ClaimAllocation> allocations;
 
         /** The claim for the Pod's extended resources, once this reservation has created it. */
         private @Nullable ClaimAllocation created;
 
-        ClaimReservation(PodInfo pod, List<ClaimAllocation> allocations) {
+        ClaimReservation(CachedPod pod, List<ClaimAllocation> allocations) {
             this.pod = pod;
             this.allocations = allocations;
         }
 
         @Override
-        public void write() {
+        public void preBind() {
             var written = new ArrayList<ResourceClaim>();
             for (ClaimAllocation planned : allocations) {
                 ClaimAllocation each = createIfPlanned(planned);
                 if (each.allocation() != null) {
-                    written.add(claimWriter.write(each, pod.name()));
+                    written.add(claimWriter.write(each, pod.id()));
                 } else if (!ClaimReservations.contains(each.claim(), pod.uid())) {
-                    var reserved = claimWriter.write(each, pod.name());
+                    var reserved = claimWriter.write(each, pod.id());
                 }
                 if (each.extended() != null) {
-                    claimWriter.recordInPod(pod.name(), each.claim(), each.extended().mappings());
+                    claimWriter.recordInPod(pod.id(), each.claim(), each.extended().mappings());
                 }
             }
             written.forEach(this::awaitInCache);
@@ -165,7 +170,7 @@ public final class ApiDeviceBinder implements DeviceBinder {
                             "{} stays reserved for {}: {}",
                             Objects.requireNonNullElse(
                                     each.claim().getMetadata().getName(), "a new claim"),
-                            pod.name(),
+                            pod.id(),
                             FailureMessage.of(rejected));
                 } finally {
                     devices.release(each.claim());

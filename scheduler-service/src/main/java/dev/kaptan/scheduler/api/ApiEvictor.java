@@ -4,8 +4,8 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.plugin.controller.EventType;
 import dev.kaptan.scheduler.loop.Evictor;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -33,8 +33,8 @@ public final class ApiEvictor implements Evictor {
     }
 
     @Override
-    public void evict(PodInfo victim, PodInfo preemptor) {
-        PodId name = victim.name();
+    public void evict(CachedPod victim, CachedPod preemptor) {
+        PodId name = victim.id();
         String path = "/api/v1/namespaces/" + name.namespace() + "/pods/" + name.name();
         requests.send(
                 "PATCH",
@@ -52,7 +52,7 @@ public final class ApiEvictor implements Evictor {
                 ApiSchedulingReporter.reference(name), EventType.NORMAL, "Preempted", message);
     }
 
-    private Map<String, Object> disruptionPatch(PodInfo victim, PodInfo preemptor) {
+    private Map<String, Object> disruptionPatch(CachedPod victim, CachedPod preemptor) {
         var condition =
                 Map.of(
                         "type",

@@ -4,8 +4,8 @@ import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.plugin.controller.EventType;
 import dev.kaptan.scheduler.loop.SchedulingReporter;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -46,31 +46,31 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
     }
 
     @Override
-    public void scheduled(PodInfo pod, String nodeName) {
-        String message = "Successfully assigned " + pod.name() + " to " + nodeName;
+    public void scheduled(CachedPod pod, String nodeName) {
+        String message = "Successfully assigned " + pod.id() + " to " + nodeName;
         events.withSource(pod.schedulerName())
-                .record(reference(pod.name()), EventType.NORMAL, "Scheduled", message);
+                .record(reference(pod.id()), EventType.NORMAL, "Scheduled", message);
     }
 
     @Override
-    public void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode) {
+    public void unschedulable(CachedPod pod, String message, @Nullable String nominatedNode) {
         report(pod, "Unschedulable", message, nominatedNode);
     }
 
     @Override
-    public void failed(PodInfo pod, String message) {
+    public void failed(CachedPod pod, String message) {
         report(pod, "SchedulerError", message, null);
     }
 
     private void report(
-            PodInfo pod, String reason, String message, @Nullable String nominatedNode) {
+            CachedPod pod, String reason, String message, @Nullable String nominatedNode) {
         events.withSource(pod.schedulerName())
-                .record(reference(pod.name()), EventType.WARNING, "FailedScheduling", message);
+                .record(reference(pod.id()), EventType.WARNING, "FailedScheduling", message);
         if (message.equals(pod.stage().unschedulableMessage()) && nominatedNode == null) {
             return;
         }
         try {
-            patch(pod.name(), status(condition(pod, reason, message), nominatedNode));
+            patch(pod.id(), status(condition(pod, reason, message), nominatedNode));
             forbiddenLogged.set(false);
         } catch (ApiRequestException rejected) {
             if (rejected.forbidden() && !forbiddenLogged.getAndSet(true)) {
@@ -80,14 +80,12 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
                         rejected.getMessage());
             } else {
                 LOG.debug(
-                        "failed to write the condition of {}: {}",
-                        pod.name(),
-                        rejected.getMessage());
+                        "failed to write the condition of {}: {}", pod.id(), rejected.getMessage());
             }
         }
     }
 
-    private Map<String, Object> condition(PodInfo pod, String reason, String message) {
+    private Map<String, Object> condition(CachedPod pod, String reason, String message) {
         var condition = new LinkedHashMap<String, Object>();
         condition.put("type", "PodScheduled");
         condition.put("status", "False");

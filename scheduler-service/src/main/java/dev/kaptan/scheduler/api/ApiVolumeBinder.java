@@ -3,9 +3,10 @@ package dev.kaptan.scheduler.api;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.helpers.time.Backoff;
-import dev.kaptan.scheduler.loop.VolumeBinder;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ReservePlugin;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 import dev.kaptan.scheduler.volume.VolumeRequirements;
 
@@ -22,15 +23,15 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Binds the PersistentVolumeClaims of a Pod. For each claim, it pre-binds a volume or sets the
  * selected Node, then waits until all are bound. Writes are conditional on the resourceVersion, so
  * two Pods that share a claim cannot assign it to different Nodes.
  */
-public final class ApiVolumeBinder implements VolumeBinder {
+public final class ApiVolumeBinder implements ReservePlugin {
 
     /**
      * How long to wait for claims to be bound, equal to upstream's default {@code
@@ -46,27 +47,54 @@ public final class ApiVolumeBinder implements VolumeBinder {
     private final RawApiRequestSender requests;
     private final VolumeLookup lookup;
     private final Function<String, @Nullable NodeDescription> nodes;
+    private final Predicate<PodInfo> exists;
     private final InstantSource clock;
 
     /**
      * Creates the binder.
      *
      * @param nodes looks up a Node by name
+     * @param exists polled while waiting for a Pod's volumes; false aborts the wait
      */
     public ApiVolumeBinder(
             KubernetesClient client,
             VolumeLookup lookup,
             Function<String, @Nullable NodeDescription> nodes,
+            Predicate<PodInfo> exists,
             InstantSource clock) {
         this.client = client;
         this.requests = new RawApiRequestSender(client);
         this.lookup = lookup;
         this.nodes = nodes;
+        this.exists = exists;
         this.clock = clock;
     }
 
     @Override
-    public void bind(PodInfo pod, String nodeName, BooleanSupplier stillNeeded) {
+    public String name() {
+        return "VolumeBinding";
+    }
+
+    @Override
+    public @Nullable Reservation reserve(PodInfo info, String nodeName) {
+        var pod = CachedPod.of(info);
+        return pod.rules().claims().isEmpty()
+                ? null
+                : new Reservation() {
+                    @Override
+                    public void preBind() {
+                        bind(pod, nodeName);
+                    }
+
+                    /**
+                     * Releases nothing: the Pod's next attempt uses the volumes that were bound.
+                     */
+                    @Override
+                    public void unreserve() {}
+                };
+    }
+
+    private void bind(CachedPod pod, String nodeName) {
         assign(demand(pod), nodeName);
         var deadline = clock.instant().plus(BIND_TIMEOUT);
         var sent = new HashSet<String>();
@@ -74,7 +102,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
         var demand = demand(pod);
         for (; !demand.delayed().isEmpty(); demand = demand(pod)) {
             requireSelectedNodeKept(demand, sent);
-            if (!stillNeeded.getAsBoolean()) {
+            if (!exists.test(pod)) {
                 throw new IllegalStateException("the Pod no longer exists");
             }
             sleep(wait, deadline);
@@ -95,7 +123,7 @@ public final class ApiVolumeBinder implements VolumeBinder {
         }
     }
 
-    private VolumeRequirements demand(PodInfo pod) {
+    private VolumeRequirements demand(CachedPod pod) {
         var demand = lookup.of(pod);
         if (demand.rejection() != null) {
             throw new IllegalStateException(demand.rejection());

@@ -1,38 +1,28 @@
 package dev.kaptan.scheduler.api;
 
-import dev.kaptan.client.cache.Store;
-import dev.kaptan.scheduler.loop.Binder;
-import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.reader.PodReader;
-
-import io.fabric8.kubernetes.api.model.Pod;
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 
 /**
  * Binds a Pod through a scheduler extender that handles it, or otherwise through the API server.
  */
-public final class ExtenderBinder implements Binder {
+public final class ExtenderBinder implements BindPlugin {
     private final List<HttpExtender> extenders;
-    private final Store<Pod> pods;
-    private final Binder api;
+    private final BindPlugin api;
 
-    public ExtenderBinder(List<HttpExtender> extenders, Store<Pod> pods, Binder api) {
+    public ExtenderBinder(List<HttpExtender> extenders, BindPlugin api) {
         this.extenders = extenders.stream().filter(HttpExtender::isBinder).toList();
-        this.pods = pods;
         this.api = api;
     }
 
     @Override
-    public void bind(PodId name, String nodeName) {
-        for (HttpExtender extender : extenders) {
-            Pod pod = pods.get(name.namespace(), name.name());
-            if (pod != null
-                    && extender.isInterested(PodReader.read(pod))
-                    && extender.bind(name, nodeName)) {
-                return;
-            }
-        }
-        api.bind(name, nodeName);
+    public boolean bind(PodInfo info, String nodeName) {
+        var pod = CachedPod.of(info);
+        return extenders.stream()
+                        .anyMatch(each -> each.isInterested(pod) && each.bind(pod.id(), nodeName))
+                || api.bind(pod, nodeName);
     }
 }

@@ -1,13 +1,13 @@
 package dev.kaptan.scheduler.api;
 
 import dev.kaptan.client.cache.Store;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.framework.Extender;
 import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -43,14 +43,14 @@ public final class HttpExtender implements Extender {
     }
 
     @Override
-    public boolean isInterested(PodInfo pod) {
+    public boolean isInterested(CachedPod pod) {
         var managed = settings.managedResources();
         return managed.isEmpty()
                 || pod.demand().requests().extended().keySet().stream().anyMatch(managed::contains);
     }
 
     @Override
-    public Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible) {
+    public Map<String, String> filter(CachedPod pod, List<CachedNode> feasible) {
         if (settings.filterVerb().isEmpty()) {
             return Map.of();
         }
@@ -65,19 +65,19 @@ public final class HttpExtender implements Extender {
             if (!settings.ignorable()) {
                 throw failure;
             }
-            LOG.warn("{} is scheduled without an extender: {}", pod.name(), failure.getMessage());
+            LOG.warn("{} is scheduled without an extender: {}", pod.id(), failure.getMessage());
             return Map.of();
         }
     }
 
     /** Returns the rejected Nodes with their reasons, including Nodes that the response omits. */
-    private Map<String, String> filter(ExtenderResponse response, List<NodeInfo> feasible) {
+    private Map<String, String> filter(ExtenderResponse response, List<CachedNode> feasible) {
         var kept = response.keptNodes();
         var reasons = new HashMap<String, String>();
         reasons.putAll(response.stringMap("FailedNodes"));
         reasons.putAll(response.stringMap("FailedAndUnresolvableNodes"));
         var rejections = new HashMap<String, String>();
-        for (NodeInfo node : feasible) {
+        for (CachedNode node : feasible) {
             if (!kept.contains(node.name())) {
                 rejections.put(
                         node.name(),
@@ -94,7 +94,7 @@ public final class HttpExtender implements Extender {
      * upstream).
      */
     @Override
-    public long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible) {
+    public long @Nullable [] prioritize(CachedPod pod, List<CachedNode> feasible) {
         if (settings.prioritizeVerb().isEmpty()) {
             return null;
         }
@@ -107,16 +107,14 @@ public final class HttpExtender implements Extender {
                     .toArray();
         } catch (ExtenderException failure) {
             LOG.warn(
-                    "an extender failed to score Nodes for {}: {}",
-                    pod.name(),
-                    failure.getMessage());
+                    "an extender failed to score Nodes for {}: {}", pod.id(), failure.getMessage());
             return null;
         }
     }
 
     @Override
     public List<Candidate> processPreemption(
-            PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> byName) {
+            CachedPod pod, List<Candidate> candidates, Map<String, CachedNode> byName) {
         if (settings.preemptVerb().isEmpty()) {
             return candidates;
         }
@@ -136,7 +134,7 @@ public final class HttpExtender implements Extender {
             if (!settings.ignorable()) {
                 throw failure;
             }
-            LOG.warn("{} preempts without an extender: {}", pod.name(), failure.getMessage());
+            LOG.warn("{} preempts without an extender: {}", pod.id(), failure.getMessage());
             return candidates;
         }
     }
@@ -145,7 +143,7 @@ public final class HttpExtender implements Extender {
      * Builds a preemption candidate from the victims that the extender chose, which must be Pods on
      * the Node.
      */
-    private Candidate eviction(NodeInfo node, ExtenderResponse.Victims desired) {
+    private Candidate eviction(CachedNode node, ExtenderResponse.Victims desired) {
         var victims =
                 node.pods().stream().filter(pod -> desired.uids().contains(pod.uid())).toList();
         if (victims.isEmpty() || victims.size() < desired.uids().size()) {
@@ -156,7 +154,7 @@ public final class HttpExtender implements Extender {
         return new Candidate(node.name(), victims, desired.pdbViolations());
     }
 
-    private Map<String, Object> preemptionArgs(PodInfo pod, List<Candidate> candidates) {
+    private Map<String, Object> preemptionArgs(CachedPod pod, List<Candidate> candidates) {
         var byNode = new HashMap<String, Object>();
         for (Candidate each : candidates) {
             var victims =
@@ -172,15 +170,15 @@ public final class HttpExtender implements Extender {
         return args;
     }
 
-    private @Nullable Object victim(PodInfo pod) {
+    private @Nullable Object victim(CachedPod pod) {
         return settings.nodeCacheCapable()
                 ? Map.of("UID", pod.uid())
-                : pods.get(pod.name().namespace(), pod.name().name());
+                : pods.get(pod.id().namespace(), pod.id().name());
     }
 
-    private Map<String, Object> podArgs(PodInfo pod) {
+    private Map<String, Object> podArgs(CachedPod pod) {
         var args = new HashMap<String, Object>();
-        Pod requested = pods.get(pod.name().namespace(), pod.name().name());
+        Pod requested = pods.get(pod.id().namespace(), pod.id().name());
         if (requested == null) {
             throw new ExtenderException("the Pod no longer exists");
         }
@@ -188,10 +186,10 @@ public final class HttpExtender implements Extender {
         return args;
     }
 
-    private Map<String, Object> extenderArgs(PodInfo pod, List<NodeInfo> feasible) {
+    private Map<String, Object> extenderArgs(CachedPod pod, List<CachedNode> feasible) {
         var args = podArgs(pod);
         if (settings.nodeCacheCapable()) {
-            args.put("NodeNames", feasible.stream().map(NodeInfo::name).toList());
+            args.put("NodeNames", feasible.stream().map(CachedNode::name).toList());
         } else {
             var items =
                     feasible.stream()

@@ -5,8 +5,8 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.ParsedLabelSelector;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.LabelSelectorReader;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -52,9 +52,9 @@ public final class InformerDefaultSelectorLookup implements DefaultSelectorLooku
     }
 
     @Override
-    public List<SelectorRequirement> of(PodInfo pod) {
+    public List<SelectorRequirement> of(CachedPod pod) {
         var ofServices =
-                services.inNamespace(pod.name().namespace()).stream()
+                services.inNamespace(pod.id().namespace()).stream()
                         .map(service -> selector(service.getSpec().getSelector()))
                         .filter(selector -> selector.matches(pod.labels()));
         return Stream.concat(ofServices, ofOwner(pod.owner()))

@@ -2,14 +2,14 @@ package dev.kaptan.scheduler.api;
 
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.trace.TracedPod;
-import dev.kaptan.scheduler.loop.Binder;
-import dev.kaptan.scheduler.model.PodId;
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.PodInfo;
 
 /** Records each binding in the Pod's trace. */
-public record TracedBinder(Binder binder, PodTracer trace) implements Binder {
+public record TracedBinder(BindPlugin binder, PodTracer trace) implements BindPlugin {
 
     @Override
-    public void bind(PodId pod, String nodeName) {
+    public boolean bind(PodInfo pod, String nodeName) {
         trace.trace(
                 new TracedPod(pod.namespace(), pod.name(), pod.uid(), false),
                 "Bind",
@@ -17,5 +17,6 @@ public record TracedBinder(Binder binder, PodTracer trace) implements Binder {
                     binder.bind(pod, nodeName);
                     return nodeName;
                 });
+        return true;
     }
 }

@@ -12,6 +12,8 @@ import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.trace.TracingConfiguration;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -50,9 +52,11 @@ public class SchedulerConfiguration {
             SharedInformers informers,
             EventRecorder events,
             ObjectProvider<PodTracer> trace,
+            ObjectProvider<SchedulerPlugin> plugins,
             MeterRegistry registry) {
         return create(
                 properties,
+                Plugins.of(plugins.orderedStream().toList()),
                 client,
                 informers,
                 events,
@@ -71,7 +75,15 @@ public class SchedulerConfiguration {
         var trace =
                 TracingConfiguration.tracer(
                         service.environment(), "kaptan-scheduler", service::onClose);
-        var scheduler = create(properties, client, informers, events, trace, service.meters());
+        var scheduler =
+                create(
+                        properties,
+                        Plugins.NONE,
+                        client,
+                        informers,
+                        events,
+                        trace,
+                        service.meters());
         service.onClose(scheduler::close);
         scheduler.start();
         service.serveStatus(
@@ -80,13 +92,14 @@ public class SchedulerConfiguration {
 
     private static SchedulerProcess create(
             SchedulerProperties properties,
+            Plugins plugins,
             KubernetesClient client,
             SharedInformers informers,
             EventRecorder events,
             PodTracer trace,
             MeterRegistry registry) {
         return new SchedulerProcess(
-                properties.settings(),
+                properties.settings(plugins),
                 election(properties),
                 client,
                 informers,

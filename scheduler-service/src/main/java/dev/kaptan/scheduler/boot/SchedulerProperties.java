@@ -53,11 +53,12 @@ public record SchedulerProperties(
         }
     }
 
-    SchedulerSettings settings() {
+    SchedulerSettings settings(Plugins plugins) {
         return config == null
                 ? new SchedulerSettings(schedulerName, percentageOfNodesToScore, parallelBindings)
+                        .with(plugins)
                 : new SchedulerSettings(
-                        SchedulerConfig.read(config), parallelBindings, Plugins.NONE);
+                        SchedulerConfig.read(config, plugins), parallelBindings, plugins);
     }
 
     /** Returns the configured identity, or generates a unique one. */

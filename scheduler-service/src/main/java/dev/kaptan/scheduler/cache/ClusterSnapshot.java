@@ -1,8 +1,9 @@
 package dev.kaptan.scheduler.cache;
 
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.Collection;
 import java.util.List;
@@ -24,18 +25,24 @@ public record ClusterSnapshot(
         Map<String, Integer> nodesByImage,
         Map<String, Integer> ownPodsByZone,
         List<PodOnNode> podsWithAffinity,
-        Map<String, Map<String, String>> namespaceLabels) {
+        Map<String, Map<String, String>> namespaceLabels)
+        implements Snapshot {
 
     public static final ClusterSnapshot EMPTY =
             new ClusterSnapshot(NodeTable.EMPTY, Map.of(), Map.of(), List.of(), Map.of());
 
+    /** Returns the complete model behind the view that a plugin gets. */
+    public static ClusterSnapshot of(Snapshot snapshot) {
+        return (ClusterSnapshot) snapshot;
+    }
+
     /** Returns a snapshot with these Pods removed from the Node at the given table index. */
-    public ClusterSnapshot without(int index, Collection<PodInfo> gone) {
-        NodeInfo node = nodes.get(index);
-        for (PodInfo pod : gone) {
+    public ClusterSnapshot without(int index, Collection<CachedPod> gone) {
+        CachedNode node = nodes.get(index);
+        for (CachedPod pod : gone) {
             node = node.without(pod.uid());
         }
-        var uids = gone.stream().map(PodInfo::uid).collect(Collectors.toSet());
+        var uids = gone.stream().map(CachedPod::uid).collect(Collectors.toSet());
         var staying =
                 podsWithAffinity.stream().filter(one -> !uids.contains(one.pod().uid())).toList();
         return new ClusterSnapshot(
@@ -43,5 +50,5 @@ public record ClusterSnapshot(
     }
 
     /** A Pod and its Node. */
-    public record PodOnNode(PodInfo pod, NodeDescription node) {}
+    public record PodOnNode(CachedPod pod, NodeDescription node) {}
 }

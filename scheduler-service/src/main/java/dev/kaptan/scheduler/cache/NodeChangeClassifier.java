@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.model.NodeDescription;
 
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,14 +14,14 @@ final class NodeZoneInterleaver {
 
     private NodeZoneInterleaver() {}
 
-    static List<NodeInfo> interleaved(Collection<NodeInfo> nodes) {
-        var zones = new LinkedHashMap<String, Deque<NodeInfo>>();
-        for (NodeInfo node : nodes) {
+    static List<CachedNode> interleaved(Collection<CachedNode> nodes) {
+        var zones = new LinkedHashMap<String, Deque<CachedNode>>();
+        for (CachedNode node : nodes) {
             zones.computeIfAbsent(node.description().zone(), zone -> new ArrayDeque<>()).add(node);
         }
-        var ordered = new ArrayList<NodeInfo>(nodes.size());
+        var ordered = new ArrayList<CachedNode>(nodes.size());
         while (!zones.isEmpty()) {
-            for (Deque<NodeInfo> zone : zones.values()) {
+            for (Deque<CachedNode> zone : zones.values()) {
                 ordered.add(zone.remove());
             }
             zones.values().removeIf(Deque::isEmpty);

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,9 @@ import java.util.Map;
  */
 final class PodNominator {
 
-    private final Map<String, PodInfo> pods = new LinkedHashMap<>();
+    private final Map<String, CachedPod> pods = new LinkedHashMap<>();
 
-    void put(PodInfo pod, String nodeName) {
+    void put(CachedPod pod, String nodeName) {
         pods.put(pod.uid(), pod.boundTo(nodeName));
     }
 
@@ -23,7 +23,7 @@ final class PodNominator {
         pods.remove(uid);
     }
 
-    @Nullable PodInfo get(String uid) {
+    @Nullable CachedPod get(String uid) {
         return pods.get(uid);
     }
 
@@ -31,9 +31,9 @@ final class PodNominator {
      * Returns a copy of the table in which nominated Pods of equal or higher priority count as
      * running on their Nodes.
      */
-    NodeTable withNominatedPods(PodInfo pod, NodeTable table, Map<String, Integer> slots) {
+    NodeTable withNominatedPods(CachedPod pod, NodeTable table, Map<String, Integer> slots) {
         NodeTable reserved = table;
-        for (PodInfo other : pods.values()) {
+        for (CachedPod other : pods.values()) {
             @Nullable Integer slot = slots.get(other.nodeName());
             boolean goesFirst =
                     other.priority() >= pod.priority() && !other.uid().equals(pod.uid());

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,9 @@ import java.util.Map;
 /** Pods indexed by the name of their Node. */
 final class PodsByNode {
 
-    private final Map<String, Map<String, PodInfo>> pods = new HashMap<>();
+    private final Map<String, Map<String, CachedPod>> pods = new HashMap<>();
 
-    void add(String nodeName, PodInfo pod) {
+    void add(String nodeName, CachedPod pod) {
         pods.computeIfAbsent(nodeName, unseen -> new LinkedHashMap<>()).put(pod.uid(), pod);
     }
 
@@ -28,8 +28,8 @@ final class PodsByNode {
                 });
     }
 
-    Collection<PodInfo> removeAll(String nodeName) {
-        @Nullable Map<String, PodInfo> there = pods.remove(nodeName);
+    Collection<CachedPod> removeAll(String nodeName) {
+        @Nullable Map<String, CachedPod> there = pods.remove(nodeName);
         return there == null ? List.of() : List.copyOf(there.values());
     }
 }

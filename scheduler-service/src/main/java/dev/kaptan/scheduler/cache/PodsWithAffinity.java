@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +16,17 @@ import java.util.Map;
  */
 final class PodsWithAffinity {
 
-    private final Map<String, PodInfo> pods = new LinkedHashMap<>();
+    private final Map<String, CachedPod> pods = new LinkedHashMap<>();
     private @Nullable List<ClusterSnapshot.PodOnNode> copy = List.of();
 
-    void add(PodInfo pod) {
+    void add(CachedPod pod) {
         if (pod.rules().podAffinity().affectsOtherPods()) {
             pods.put(pod.uid(), pod);
             copy = null;
         }
     }
 
-    void remove(PodInfo pod) {
+    void remove(CachedPod pod) {
         if (pods.remove(pod.uid()) != null) {
             copy = null;
         }
@@ -39,7 +39,7 @@ final class PodsWithAffinity {
     }
 
     /** Returns each of these Pods with its Node, omitting Pods whose Node is not in the map. */
-    List<ClusterSnapshot.PodOnNode> on(Map<String, NodeInfo> nodes) {
+    List<ClusterSnapshot.PodOnNode> on(Map<String, CachedNode> nodes) {
         List<ClusterSnapshot.PodOnNode> current = copy;
         if (current == null) {
             current = List.copyOf(joined(nodes));
@@ -48,10 +48,10 @@ final class PodsWithAffinity {
         return current;
     }
 
-    private List<ClusterSnapshot.PodOnNode> joined(Map<String, NodeInfo> nodes) {
+    private List<ClusterSnapshot.PodOnNode> joined(Map<String, CachedNode> nodes) {
         var joined = new ArrayList<ClusterSnapshot.PodOnNode>(pods.size());
-        for (PodInfo pod : pods.values()) {
-            @Nullable NodeInfo node = nodes.get(pod.nodeName());
+        for (CachedPod pod : pods.values()) {
+            @Nullable CachedNode node = nodes.get(pod.nodeName());
             if (node != null) {
                 joined.add(new ClusterSnapshot.PodOnNode(pod, node.description()));
             }

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.cache;
 
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +24,11 @@ import java.util.Set;
  */
 public final class SchedulerCache {
 
-    private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
+    private final Map<String, CachedNode> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> slots = new HashMap<>();
 
     /** All bound and assumed Pods, by UID. */
-    private final Map<String, PodInfo> placed = new HashMap<>();
+    private final Map<String, CachedPod> placed = new HashMap<>();
 
     private final Set<String> assumed = new HashSet<>();
 
@@ -46,7 +46,7 @@ public final class SchedulerCache {
     private boolean tableIsStale;
 
     public synchronized Set<ClusterEvent> putNode(NodeDescription node) {
-        @Nullable NodeInfo known = nodes.get(node.name());
+        @Nullable CachedNode known = nodes.get(node.name());
         withAffinity.nodesChanged();
         if (known == null) {
             addNode(node);
@@ -65,8 +65,8 @@ public final class SchedulerCache {
 
     private void addNode(NodeDescription node) {
         images.replace(Map.of(), node.images());
-        NodeInfo info = NodeInfo.empty(node);
-        for (PodInfo pod : waitingForNode.removeAll(node.name())) {
+        CachedNode info = CachedNode.empty(node);
+        for (CachedPod pod : waitingForNode.removeAll(node.name())) {
             info = info.with(pod);
             countOwner(pod, node.zone(), 1);
         }
@@ -76,10 +76,10 @@ public final class SchedulerCache {
 
     /** Removes a Node. Its Pods stay cached because the Node may return. */
     public synchronized void removeNode(String name) {
-        @Nullable NodeInfo gone = nodes.remove(name);
+        @Nullable CachedNode gone = nodes.remove(name);
         if (gone != null) {
             images.replace(gone.description().images(), Map.of());
-            for (PodInfo pod : gone.pods()) {
+            for (CachedPod pod : gone.pods()) {
                 countOwner(pod, gone.description().zone(), -1);
                 waitingForNode.add(name, pod);
             }
@@ -104,8 +104,8 @@ public final class SchedulerCache {
      * Records that the API server reports a Pod as bound, replacing any assumed copy. Returns the
      * resulting cluster events.
      */
-    public synchronized Set<ClusterEvent> podBound(PodInfo pod) {
-        @Nullable PodInfo before = placed.get(pod.uid());
+    public synchronized Set<ClusterEvent> podBound(CachedPod pod) {
+        @Nullable CachedPod before = placed.get(pod.uid());
         assumed.remove(pod.uid());
         if (before != null && before.equals(pod)) {
             return Set.of();
@@ -127,9 +127,9 @@ public final class SchedulerCache {
      *
      * @throws IllegalStateException if the Pod is already bound or assumed
      */
-    public synchronized void assume(PodInfo pod, String nodeName) {
+    public synchronized void assume(CachedPod pod, String nodeName) {
         if (placed.containsKey(pod.uid())) {
-            throw new IllegalStateException("Pod " + pod.name() + " is already bound or assumed");
+            throw new IllegalStateException("Pod " + pod.id() + " is already bound or assumed");
         }
         assumed.add(pod.uid());
         place(pod.boundTo(nodeName));
@@ -151,7 +151,7 @@ public final class SchedulerCache {
         return assumed.size();
     }
 
-    public synchronized ClusterSnapshot snapshotFor(PodInfo pod) {
+    public synchronized ClusterSnapshot snapshotFor(CachedPod pod) {
         if (tableIsStale) {
             rebuildTable();
         }
@@ -168,14 +168,14 @@ public final class SchedulerCache {
      * Nominates a Node for a preempting Pod. Pods of equal or lower priority cannot use the
      * reserved capacity.
      */
-    public synchronized void nominate(PodInfo pod, String nodeName) {
+    public synchronized void nominate(CachedPod pod, String nodeName) {
         nominations.put(pod, nodeName);
     }
 
     /** Returns whether lower-priority Pods are still terminating on the Pod's nominated Node. */
-    public synchronized boolean hasTerminatingVictims(PodInfo pod) {
-        @Nullable PodInfo nomination = nominations.get(pod.uid());
-        @Nullable NodeInfo node = nomination == null ? null : nodes.get(nomination.nodeName());
+    public synchronized boolean hasTerminatingVictims(CachedPod pod) {
+        @Nullable CachedPod nomination = nominations.get(pod.uid());
+        @Nullable CachedNode node = nomination == null ? null : nodes.get(nomination.nodeName());
         return node != null
                 && node.pods().stream()
                         .anyMatch(other ->
@@ -191,11 +191,11 @@ public final class SchedulerCache {
         tableIsStale = false;
     }
 
-    private void place(PodInfo pod) {
+    private void place(CachedPod pod) {
         placed.put(pod.uid(), pod);
         nominations.remove(pod.uid());
         withAffinity.add(pod);
-        @Nullable NodeInfo node = nodes.get(pod.nodeName());
+        @Nullable CachedNode node = nodes.get(pod.nodeName());
         if (node == null) {
             waitingForNode.add(pod.nodeName(), pod);
         } else {
@@ -205,12 +205,12 @@ public final class SchedulerCache {
     }
 
     private boolean remove(String uid) {
-        @Nullable PodInfo pod = placed.remove(uid);
+        @Nullable CachedPod pod = placed.remove(uid);
         if (pod == null) {
             return false;
         }
         withAffinity.remove(pod);
-        @Nullable NodeInfo node = nodes.get(pod.nodeName());
+        @Nullable CachedNode node = nodes.get(pod.nodeName());
         if (node == null) {
             waitingForNode.remove(pod.nodeName(), uid);
         } else {
@@ -220,7 +220,7 @@ public final class SchedulerCache {
         return true;
     }
 
-    private void replace(NodeInfo node) {
+    private void replace(CachedNode node) {
         nodes.put(node.name(), node);
         @Nullable Integer slot = tableIsStale ? null : slots.get(node.name());
         if (slot != null) {
@@ -228,7 +228,7 @@ public final class SchedulerCache {
         }
     }
 
-    private void countOwner(PodInfo pod, String zone, int change) {
+    private void countOwner(CachedPod pod, String zone, int change) {
         @Nullable String owner = pod.owner();
         if (owner != null) {
             ownerZones.add(owner, zone, change);

@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.config;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,13 @@ import java.util.Set;
  * @param filters the filter plugins
  * @param scores the weight of each score plugin
  * @param preemption whether lower-priority Pods can be preempted
+ * @param choices the profile's own settings by extension point, which also apply to added plugins
  */
-public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, boolean preemption) {
+public record ProfilePlugins(
+        Set<String> filters,
+        Map<String, Integer> scores,
+        boolean preemption,
+        Map<String, PluginSet> choices) {
     private static final String ALL = "*";
     private static final String PREEMPTION = "DefaultPreemption";
     private static final List<String> EXTENSION_POINTS =
@@ -57,12 +63,34 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
                     PREEMPTION);
 
     /** The plugins of a profile that configures none. */
-    public static final ProfilePlugins DEFAULT =
-            merge(PluginSet.NONE, PluginSet.NONE, PluginSet.NONE, PluginSet.NONE);
+    public static final ProfilePlugins DEFAULT = merge(Map.of());
 
     public ProfilePlugins {
         filters = Set.copyOf(filters);
         scores = Map.copyOf(scores);
+        choices = Map.copyOf(choices);
+    }
+
+    /** Returns the names that an added plugin cannot have. */
+    public static Set<String> builtInNames() {
+        var names = new HashSet<>(STANDARD.keySet());
+        names.add("NodeReady");
+        return names;
+    }
+
+    /** Returns whether an added plugin runs at an extension point. It is one of the defaults. */
+    public boolean enablesAdded(String point, String name) {
+        return added(point, name, 1).containsKey(name);
+    }
+
+    /** Returns the profile's weight for an added score plugin, or else the plugin's own. */
+    public int weightOfAdded(String name, int own) {
+        return added("score", name, own).getOrDefault(name, own);
+    }
+
+    private Map<String, Integer> added(String point, String name, int weight) {
+        return applyPluginSet(
+                applyPluginSet(Map.of(name, weight), choices, "multiPoint"), choices, point);
     }
 
     private static Map<String, Integer> standard() {
@@ -94,7 +122,7 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
         return standard;
     }
 
-    private record Plugin(String name, int weight) {
+    record Plugin(String name, int weight) {
         /** Returns the weight, or 1 if none is set, as upstream does. */
         int weightOrOne() {
             return Math.max(1, weight);
@@ -102,7 +130,7 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
     }
 
     /** The plugins that a profile enables and disables at one extension point. */
-    private record PluginSet(List<Plugin> enabled, Set<String> disabled) {
+    record PluginSet(List<Plugin> enabled, Set<String> disabled) {
         static final PluginSet NONE = new PluginSet(List.of(), Set.of());
 
         boolean disables(String name) {
@@ -110,33 +138,34 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
         }
     }
 
-    /** Reads the {@code plugins} field of a profile. */
-    static ProfilePlugins read(ConfigObjectReader profile, ConfigErrors configErrors) {
+    /**
+     * Reads the {@code plugins} field of a profile.
+     *
+     * @param added the names of the added plugins
+     */
+    static ProfilePlugins read(
+            ConfigObjectReader profile, Set<String> added, ConfigErrors configErrors) {
         var plugins = profile.object("plugins");
         return plugins == null
                 ? DEFAULT
-                : plugins.readStrictly(points -> readPoints(points, configErrors));
+                : plugins.readStrictly(points -> readPoints(points, added, configErrors));
     }
 
-    private static ProfilePlugins readPoints(ConfigObjectReader points, ConfigErrors configErrors) {
+    private static ProfilePlugins readPoints(
+            ConfigObjectReader points, Set<String> added, ConfigErrors configErrors) {
         var choices = new LinkedHashMap<String, PluginSet>();
         for (var point : EXTENSION_POINTS) {
             var set = points.object(point);
-            choices.put(
-                    point,
-                    set == null
-                            ? PluginSet.NONE
-                            : set.readStrictly(fields -> choice(fields, configErrors)));
+            if (set != null) {
+                choices.put(point, set.readStrictly(fields -> choice(fields, added, configErrors)));
+            }
         }
-        return merge(
-                choices.getOrDefault("multiPoint", PluginSet.NONE),
-                choices.getOrDefault("filter", PluginSet.NONE),
-                choices.getOrDefault("score", PluginSet.NONE),
-                choices.getOrDefault("postFilter", PluginSet.NONE));
+        return merge(choices);
     }
 
-    private static PluginSet choice(ConfigObjectReader set, ConfigErrors configErrors) {
-        var enabled = set.objects("enabled", plugin -> knownPlugin(plugin, configErrors));
+    private static PluginSet choice(
+            ConfigObjectReader set, Set<String> added, ConfigErrors configErrors) {
+        var enabled = set.objects("enabled", plugin -> knownPlugin(plugin, added, configErrors));
         var disabled = set.objects("disabled", ProfilePlugins::plugin);
         return new PluginSet(
                 enabled, Set.copyOf(disabled.stream().map(Plugin::name).distinct().toList()));
@@ -146,9 +175,10 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
         return new Plugin(fields.text("name", ""), fields.number("weight", 0));
     }
 
-    private static Plugin knownPlugin(ConfigObjectReader fields, ConfigErrors configErrors) {
+    private static Plugin knownPlugin(
+            ConfigObjectReader fields, Set<String> added, ConfigErrors configErrors) {
         var plugin = plugin(fields);
-        if (!STANDARD.containsKey(plugin.name())) {
+        if (!STANDARD.containsKey(plugin.name()) && !added.contains(plugin.name())) {
             configErrors.add(
                     "%s: plugin \"%s\" does not exist".formatted(fields.path(), plugin.name()));
         }
@@ -159,26 +189,22 @@ public record ProfilePlugins(Set<String> filters, Map<String, Integer> scores, b
      * Merges the plugin sets. An extension point overrides {@code multiPoint}, which overrides the
      * defaults.
      */
-    private static ProfilePlugins merge(
-            PluginSet all, PluginSet filter, PluginSet score, PluginSet postFilter) {
-        var base = new LinkedHashMap<String, Integer>();
-        if (!all.disabled().contains(ALL)) {
-            base.putAll(STANDARD);
-            base.keySet().removeAll(all.disabled());
-        }
-        all.enabled().forEach(plugin -> base.put(plugin.name(), plugin.weightOrOne()));
-        var filters = new ArrayList<>(applyPluginSet(base, filter).keySet());
+    private static ProfilePlugins merge(Map<String, PluginSet> choices) {
+        var base = applyPluginSet(STANDARD, choices, "multiPoint");
+        var filters = new ArrayList<>(applyPluginSet(base, choices, "filter").keySet());
         filters.removeAll(NON_FILTERING);
-        var scores = applyPluginSet(base, score);
+        var scores = applyPluginSet(base, choices, "score");
         scores.keySet().retainAll(SCORING);
         return new ProfilePlugins(
                 Set.copyOf(filters),
                 scores,
-                applyPluginSet(base, postFilter).containsKey(PREEMPTION));
+                applyPluginSet(base, choices, "postFilter").containsKey(PREEMPTION),
+                choices);
     }
 
     private static Map<String, Integer> applyPluginSet(
-            Map<String, Integer> base, PluginSet pluginSet) {
+            Map<String, Integer> base, Map<String, PluginSet> choices, String point) {
+        var pluginSet = choices.getOrDefault(point, PluginSet.NONE);
         var there = new LinkedHashMap<String, Integer>();
         base.forEach((name, weight) -> {
             if (!pluginSet.disables(name)) {

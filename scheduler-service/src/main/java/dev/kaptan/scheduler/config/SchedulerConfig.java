@@ -1,5 +1,8 @@
 package dev.kaptan.scheduler.config;
 
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.scheduler.SchedulerPlugin;
+
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The scheduling settings of a {@code KubeSchedulerConfiguration} ({@code
@@ -76,11 +80,16 @@ public record SchedulerConfig(
     /**
      * Reads a configuration file.
      *
+     * @param plugins the added plugins, which a profile may name
      * @throws IllegalArgumentException if the file is unreadable or invalid
      */
-    public static SchedulerConfig read(Path file) {
+    public static SchedulerConfig read(Path file, Plugins plugins) {
+        var added =
+                plugins.ofType(SchedulerPlugin.class).stream()
+                        .map(SchedulerPlugin::name)
+                        .collect(Collectors.toSet());
         try {
-            return parse(Files.readString(file));
+            return parse(Files.readString(file), added);
         } catch (IOException e) {
             throw new IllegalArgumentException("%s cannot be read: %s".formatted(file, e), e);
         } catch (IllegalArgumentException e) {
@@ -88,7 +97,7 @@ public record SchedulerConfig(
         }
     }
 
-    static SchedulerConfig parse(String text) {
+    static SchedulerConfig parse(String text, Set<String> added) {
         Map<?, ?> file;
         try {
             // Prepend a document marker, or Fabric8 would parse YAML that starts with a brace as
@@ -112,12 +121,13 @@ public record SchedulerConfig(
         var configErrors = new ConfigErrors();
         var config =
                 ConfigObjectReader.of(file, configErrors)
-                        .readStrictly(fields -> read(fields, configErrors));
+                        .readStrictly(fields -> read(fields, added, configErrors));
         configErrors.throwIfAny();
         return config;
     }
 
-    private static SchedulerConfig read(ConfigObjectReader file, ConfigErrors configErrors) {
+    private static SchedulerConfig read(
+            ConfigObjectReader file, Set<String> added, ConfigErrors configErrors) {
         // Ignore the process-level settings, which Kaptan configures elsewhere or does not have.
         file.ignore(
                 "apiVersion",
@@ -141,7 +151,8 @@ public record SchedulerConfig(
                     longest,
                     "must be greater than or equal to PodInitialBackoffSeconds");
         }
-        var profiles = file.objects("profiles", each -> profile(each, percentage, configErrors));
+        var profiles =
+                file.objects("profiles", each -> profile(each, percentage, added, configErrors));
         requireNames(profiles, configErrors);
         return new SchedulerConfig(
                 Duration.ofSeconds(first),
@@ -163,11 +174,14 @@ public record SchedulerConfig(
     }
 
     private static Profile profile(
-            ConfigObjectReader fields, int otherwise, ConfigErrors configErrors) {
+            ConfigObjectReader fields,
+            int otherwise,
+            Set<String> added,
+            ConfigErrors configErrors) {
         return new Profile(
                 fields.text("schedulerName", ""),
                 percentage(fields, otherwise, configErrors),
-                ProfilePlugins.read(fields, configErrors),
+                ProfilePlugins.read(fields, added, configErrors),
                 PluginArgs.read(fields, configErrors));
     }
 

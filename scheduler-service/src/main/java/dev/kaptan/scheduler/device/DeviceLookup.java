@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.device;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.Set;
 
@@ -12,13 +12,13 @@ public interface DeviceLookup {
     DeviceLookup NONE = pod -> DeviceRequirements.NONE;
 
     /** Returns the requirements of a Pod that has ResourceClaims or extended resources. */
-    DeviceRequirements of(PodInfo pod);
+    DeviceRequirements of(CachedPod pod);
 
     /**
      * Returns the Pod's extended resources that DRA devices provide on Nodes that do not advertise
      * them.
      */
-    default Set<String> extendedResourcesOf(PodInfo pod) {
+    default Set<String> extendedResourcesOf(CachedPod pod) {
         return Set.of();
     }
 }

@@ -4,8 +4,8 @@ import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
@@ -48,7 +48,7 @@ final class ExtendedResourceLookup {
     }
 
     /** Returns the name of the DeviceClass for each of the Pod's resources that one provides. */
-    Map<String, String> classesOf(PodInfo pod) {
+    Map<String, String> classesOf(CachedPod pod) {
         var found = new HashMap<String, String>();
         pod.demand()
                 .requests()
@@ -85,7 +85,7 @@ final class ExtendedResourceLookup {
     }
 
     /** Returns the claim that an interrupted attempt to bind the Pod has allocated, or null. */
-    @Nullable ResourceClaim allocatedClaim(PodInfo pod) {
+    @Nullable ResourceClaim allocatedClaim(CachedPod pod) {
         return claims.byIndex(CacheIndex.CONTROLLER, pod.uid()).stream()
                 .filter(claim ->
                         ExtendedResourceClaim.is(claim)
@@ -100,13 +100,13 @@ final class ExtendedResourceLookup {
      *
      * @throws DeviceAllocationException if the Pod no longer exists
      */
-    @Nullable ExtendedResourceClaim claim(PodInfo pod, Map<String, String> resources) {
+    @Nullable ExtendedResourceClaim claim(CachedPod pod, Map<String, String> resources) {
         if (resources.isEmpty()) {
             return null;
         }
-        Pod current = pods.get(pod.name().namespace(), pod.name().name());
+        Pod current = pods.get(pod.id().namespace(), pod.id().name());
         if (current == null || !current.getMetadata().getUid().equals(pod.uid())) {
-            throw new DeviceAllocationException("pod \"%s\" was deleted".formatted(pod.name()));
+            throw new DeviceAllocationException("pod \"%s\" was deleted".formatted(pod.id()));
         }
         var planned = ExtendedResourceClaim.plan(current, resources);
         ResourceClaim allocated = allocatedClaim(pod);

@@ -6,9 +6,9 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.NodeSelectors;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
@@ -76,7 +76,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     @Override
-    public DeviceRequirements of(PodInfo pod) {
+    public DeviceRequirements of(CachedPod pod) {
         try {
             var used = claimsOf(pod);
             var reachedFrom = new ArrayList<List<ParsedNodeSelectorTerm>>();
@@ -97,13 +97,14 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     @Override
-    public Set<String> extendedResourcesOf(PodInfo pod) {
+    public Set<String> extendedResourcesOf(CachedPod pod) {
         return pod.demand().requests().extended().isEmpty()
                 ? Set.of()
                 : extendedResources.classesOf(pod).keySet();
     }
 
-    private List<ResourceClaim> withAllocatedExtendedClaim(PodInfo pod, List<ResourceClaim> used) {
+    private List<ResourceClaim> withAllocatedExtendedClaim(
+            CachedPod pod, List<ResourceClaim> used) {
         return Stream.concat(
                         used.stream(), Stream.ofNullable(extendedResources.allocatedClaim(pod)))
                 .toList();
@@ -119,7 +120,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
 
     /** Nodes that lack the same extended resources share one allocator and its search budget. */
     private Function<NodeDescription, @Nullable String> allocationFailure(
-            PodInfo pod, List<ResourceClaim> used) {
+            CachedPod pod, List<ResourceClaim> used) {
         var provided = extendedResources.classesOf(pod);
         var allocators = new HashMap<Map<String, String>, DeviceAllocator>();
         allocators.put(Map.of(), allocator(used));
@@ -139,7 +140,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     }
 
     /** Returns the distinct claims of a Pod, all of which must exist. */
-    private List<ResourceClaim> claimsOf(PodInfo pod) {
+    private List<ResourceClaim> claimsOf(CachedPod pod) {
         var used = new LinkedHashSet<ResourceClaim>();
         for (PodResourceClaimEntry entry : pod.rules().devices()) {
             var claim = claim(pod, entry);
@@ -155,8 +156,8 @@ public final class InformerDeviceLookup implements DeviceLookup {
         return List.copyOf(used);
     }
 
-    private @Nullable ResourceClaim claim(PodInfo pod, PodResourceClaimEntry entry) {
-        return entry.claim() == null ? null : claims.get(pod.name().namespace(), entry.claim());
+    private @Nullable ResourceClaim claim(CachedPod pod, PodResourceClaimEntry entry) {
+        return entry.claim() == null ? null : claims.get(pod.id().namespace(), entry.claim());
     }
 
     private DeviceAllocator allocator(List<ResourceClaim> used) {
@@ -185,15 +186,15 @@ public final class InformerDeviceLookup implements DeviceLookup {
         return inventory;
     }
 
-    private static String missingClaimMessage(PodInfo pod, PodResourceClaimEntry entry) {
+    private static String missingClaimMessage(CachedPod pod, PodResourceClaimEntry entry) {
         return entry.claim() == null
-                ? "pod \"%s\": ResourceClaim not created yet".formatted(pod.name())
+                ? "pod \"%s\": ResourceClaim not created yet".formatted(pod.id())
                 : "could not find ResourceClaim \"%s/%s\""
-                        .formatted(pod.name().namespace(), entry.claim());
+                        .formatted(pod.id().namespace(), entry.claim());
     }
 
     private @Nullable String rejection(
-            PodInfo pod, PodResourceClaimEntry entry, ResourceClaim claim) {
+            CachedPod pod, PodResourceClaimEntry entry, ResourceClaim claim) {
         var meta = claim.getMetadata();
         if (OwnerReferences.isTerminating(claim)) {
             return "resourceclaim \"%s\" is being deleted".formatted(meta.getName());
@@ -201,7 +202,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
         var owner = OwnerReferences.controllerOf(claim);
         if (entry.generated() && (owner == null || !pod.uid().equals(owner.getUid()))) {
             return "ResourceClaim %s/%s was not created for pod %s (pod is not owner)"
-                    .formatted(meta.getNamespace(), meta.getName(), pod.name());
+                    .formatted(meta.getNamespace(), meta.getName(), pod.id());
         }
         if (allocatedDevices.isHeldFor(meta.getUid())) {
             return "resource claim %s/%s is in the process of being allocated"
@@ -220,7 +221,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
      * @return the update for each claim of the Pod, or null if the devices were taken in the
      *     meantime
      */
-    public @Nullable List<ClaimAllocation> reserve(PodInfo pod, NodeDescription node) {
+    public @Nullable List<ClaimAllocation> reserve(CachedPod pod, NodeDescription node) {
         try {
             var extended =
                     extendedResources.claim(
@@ -275,7 +276,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
      * Returns the Pod's claims that are worth deallocating: their devices are reachable only from
      * some Nodes, and no other Pod has reserved them.
      */
-    public List<ResourceClaim> deallocatableClaims(PodInfo pod) {
+    public List<ResourceClaim> deallocatableClaims(CachedPod pod) {
         var stated = pod.rules().devices().stream().map(entry -> claim(pod, entry));
         return Stream.concat(stated, Stream.ofNullable(extendedResources.allocatedClaim(pod)))
                 .filter(claim -> claim != null && isDeallocatable(claim, pod.uid()))

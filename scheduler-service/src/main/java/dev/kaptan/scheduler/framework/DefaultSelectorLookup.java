@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
 import dev.kaptan.helpers.selector.SelectorRequirement;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 
@@ -14,5 +14,5 @@ public interface DefaultSelectorLookup {
     /**
      * Returns the label requirements that select related Pods, or an empty list if there are none.
      */
-    List<SelectorRequirement> of(PodInfo pod);
+    List<SelectorRequirement> of(CachedPod pod);
 }

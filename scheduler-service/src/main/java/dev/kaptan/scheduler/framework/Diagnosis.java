@@ -1,6 +1,8 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
 
 import org.jspecify.annotations.Nullable;
 

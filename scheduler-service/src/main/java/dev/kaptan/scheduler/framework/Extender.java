@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.framework;
 
 import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +14,20 @@ import java.util.Map;
  * the scheduling loop for up to the extender's timeout.
  */
 public interface Extender {
-    boolean isInterested(PodInfo pod);
+    boolean isInterested(CachedPod pod);
 
     /**
      * Returns the rejected Nodes by name, each with its reason.
      *
      * @throws ExtenderException if the call fails and the extender is not ignorable
      */
-    Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible);
+    Map<String, String> filter(CachedPod pod, List<CachedNode> feasible);
 
     /**
      * Returns the amount to add to each Node's score, in Node order, or null if the extender does
      * not score or the call fails.
      */
-    long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible);
+    long @Nullable [] prioritize(CachedPod pod, List<CachedNode> feasible);
 
     /**
      * Returns the preemption candidates that the extender accepts, with the victims it chose.
@@ -36,7 +36,7 @@ public interface Extender {
      * @throws ExtenderException if the call fails and the extender is not ignorable
      */
     default List<Candidate> processPreemption(
-            PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> nodes) {
+            CachedPod pod, List<Candidate> candidates, Map<String, CachedNode> nodes) {
         return candidates;
     }
 

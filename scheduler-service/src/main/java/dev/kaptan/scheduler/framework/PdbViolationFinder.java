@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.DisruptionBudget;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,13 +21,13 @@ final class PdbViolationFinder {
      *
      * @param pods highest priority first
      */
-    static Set<String> violatingPods(Collection<PodInfo> pods, DisruptionBudgetLookup budgets) {
+    static Set<String> violatingPods(Collection<CachedPod> pods, DisruptionBudgetLookup budgets) {
         Map<String, List<DisruptionBudget>> known = new HashMap<>();
         // Count the evictions per budget by identity, because two distinct budgets can be equal.
         var used = new IdentityHashMap<DisruptionBudget, Integer>();
         var broken = new HashSet<String>();
         for (var pod : pods) {
-            for (var budget : known.computeIfAbsent(pod.name().namespace(), budgets::inNamespace)) {
+            for (var budget : known.computeIfAbsent(pod.id().namespace(), budgets::inNamespace)) {
                 if (budget.covers(pod) && used.merge(budget, 1, Integer::sum) > budget.allowed()) {
                     broken.add(pod.uid());
                 }

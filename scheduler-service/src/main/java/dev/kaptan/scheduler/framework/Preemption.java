@@ -1,8 +1,11 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +31,8 @@ public final class Preemption {
     private static final String NOT_HELPFUL = "Preemption is not helpful for scheduling";
     private static final String NO_VICTIMS = "No preemption victims found for incoming pod";
 
-    private static final Comparator<PodInfo> MOST_IMPORTANT_FIRST =
-            Comparator.comparingInt(PodInfo::priority).reversed();
+    private static final Comparator<CachedPod> MOST_IMPORTANT_FIRST =
+            Comparator.comparingInt(CachedPod::priority).reversed();
 
     /**
      * Orders candidates by PodDisruptionBudget violations, then by highest victim priority, then by
@@ -83,7 +86,7 @@ public final class Preemption {
          *
          * @param pdbViolations the number of victims that violate a PodDisruptionBudget
          */
-        record Candidate(String nodeName, List<PodInfo> victims, int pdbViolations)
+        record Candidate(String nodeName, List<CachedPod> victims, int pdbViolations)
                 implements Outcome {
             public Candidate {
                 victims = List.copyOf(victims);
@@ -94,14 +97,14 @@ public final class Preemption {
         record NoCandidate(String message) implements Outcome {}
     }
 
-    public Outcome plan(PodInfo pod, ClusterSnapshot cluster, Diagnosis diagnosis) {
+    public Outcome plan(CachedPod pod, ClusterSnapshot cluster, Diagnosis diagnosis) {
         if (!pod.mayPreempt()) {
             return new Outcome.NoCandidate(
                     "preemption: not eligible due to preemptionPolicy=Never.");
         }
         var reasons = new TreeMap<String, Integer>();
         var candidates = new ArrayList<Outcome.Candidate>();
-        var nodes = new HashMap<String, NodeInfo>();
+        var nodes = new HashMap<String, CachedNode>();
         var rules = filters.stream().map(filter -> preemptionFilter(filter, pod, cluster)).toList();
         for (int index : sample(diagnosis)) {
             Outcome.@Nullable Candidate candidate = candidate(pod, rules, cluster, index, reasons);
@@ -116,7 +119,7 @@ public final class Preemption {
     }
 
     private Outcome choose(
-            PodInfo pod, List<Outcome.Candidate> candidates, Map<String, NodeInfo> nodes) {
+            CachedPod pod, List<Outcome.Candidate> candidates, Map<String, CachedNode> nodes) {
         var accepted = candidates;
         for (Extender extender : extenders) {
             if (!accepted.isEmpty() && extender.isInterested(pod)) {
@@ -151,13 +154,13 @@ public final class Preemption {
     }
 
     private Outcome.@Nullable Candidate candidate(
-            PodInfo pod,
+            CachedPod pod,
             List<PreemptionFilter> rules,
             ClusterSnapshot cluster,
             int index,
             Map<String, Integer> reasons) {
-        NodeInfo node = cluster.nodes().get(index);
-        List<PodInfo> lowerPriority =
+        CachedNode node = cluster.nodes().get(index);
+        List<CachedPod> lowerPriority =
                 node.pods().stream()
                         .filter(other -> other.priority() < pod.priority())
                         .sorted(MOST_IMPORTANT_FIRST)
@@ -178,7 +181,7 @@ public final class Preemption {
         return new Outcome.Candidate(node.name(), victims, broken);
     }
 
-    private static List<PodInfo> protectedFirst(List<PodInfo> pods, Set<String> pdbViolations) {
+    private static List<CachedPod> protectedFirst(List<CachedPod> pods, Set<String> pdbViolations) {
         return pods.stream()
                 .sorted(Comparator.comparing(pod -> !pdbViolations.contains(pod.uid())))
                 .toList();
@@ -188,13 +191,13 @@ public final class Preemption {
      * Returns the Pods that must be evicted. Starts with all lower-priority Pods and spares, in
      * order, each one that can stay.
      */
-    private static List<PodInfo> victims(
+    private static List<CachedPod> victims(
             List<PreemptionFilter> rules,
             ClusterSnapshot cluster,
             int index,
-            List<PodInfo> lowerPriority) {
+            List<CachedPod> lowerPriority) {
         var victims = new ArrayList<>(lowerPriority);
-        for (PodInfo spared : lowerPriority) {
+        for (CachedPod spared : lowerPriority) {
             victims.remove(spared);
             if (runFilters(rules, cluster.without(index, victims), index)
                     instanceof FilterResult.Rejected) {
@@ -210,11 +213,11 @@ public final class Preemption {
     }
 
     private static PreemptionFilter preemptionFilter(
-            FilterPlugin filter, PodInfo pod, ClusterSnapshot cluster) {
+            FilterPlugin filter, CachedPod pod, ClusterSnapshot cluster) {
         if (filter.dependsOnPods()) {
-            return smaller -> filter.prepare(pod, smaller);
+            return smaller -> filter.preFilter(pod, smaller);
         }
-        var check = filter.prepare(pod, cluster);
+        var check = filter.preFilter(pod, cluster);
         return smaller -> check;
     }
 
@@ -223,7 +226,7 @@ public final class Preemption {
         for (PreemptionFilter preemptionFilter : rules) {
             var check = preemptionFilter.in(cluster);
             if (check != null
-                    && check.check(cluster.nodes().get(index))
+                    && check.filter(cluster.nodes().get(index))
                             instanceof FilterResult.Rejected rejected) {
                 return rejected;
             }
@@ -231,11 +234,11 @@ public final class Preemption {
         return FilterResult.FEASIBLE;
     }
 
-    private static int highestPriority(List<PodInfo> victims) {
-        return victims.stream().mapToInt(PodInfo::priority).max().orElse(Integer.MIN_VALUE);
+    private static int highestPriority(List<CachedPod> victims) {
+        return victims.stream().mapToInt(CachedPod::priority).max().orElse(Integer.MIN_VALUE);
     }
 
-    private static long sumOfPriorities(List<PodInfo> victims) {
+    private static long sumOfPriorities(List<CachedPod> victims) {
         // Add 2^31 to each priority, as upstream does, so that a negative priority cannot lower the
         // sum.
         return victims.stream().mapToLong(pod -> pod.priority() + (1L << 31)).sum();

@@ -1,9 +1,13 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +55,10 @@ public final class SchedulingAlgorithm {
         this.random = random;
     }
 
-    public ScheduleResult schedulePod(PodInfo pod, ClusterSnapshot cluster) {
+    public ScheduleResult schedulePod(CachedPod pod, ClusterSnapshot cluster) {
         int nodes = cluster.nodes().size();
         var rejections = new Diagnosis.Collector();
-        var feasible = new ArrayList<NodeInfo>();
+        var feasible = new ArrayList<CachedNode>();
         List<PreparedFilter> checks = prepare(pod, cluster);
         for (PreparedFilter prepared : checks) {
             if (prepared.check() instanceof NodePredicate.RejectAll(String reason)) {
@@ -68,13 +72,13 @@ public final class SchedulingAlgorithm {
             return new ScheduleResult.Unschedulable(rejections.of(nodes));
         }
         nextStartIndex = (nextStartIndex + evaluated) % nodes;
-        NodeInfo best =
+        CachedNode best =
                 feasible.size() == 1 ? feasible.getFirst() : selectBest(pod, feasible, cluster);
         return new ScheduleResult.Scheduled(best.name(), evaluated, feasible.size());
     }
 
     private void filterWithExtenders(
-            PodInfo pod, List<NodeInfo> feasible, Diagnosis.Collector rejections) {
+            CachedPod pod, List<CachedNode> feasible, Diagnosis.Collector rejections) {
         for (Extender extender : extenders) {
             if (feasible.isEmpty() || !extender.isInterested(pod)) {
                 continue;
@@ -88,7 +92,7 @@ public final class SchedulingAlgorithm {
     private int collectFeasible(
             List<PreparedFilter> checks,
             ClusterSnapshot cluster,
-            List<NodeInfo> feasible,
+            List<CachedNode> feasible,
             Diagnosis.Collector rejections) {
         NodeTable nodes = cluster.nodes();
         int enough = sampling.feasibleNodesToFind(nodes.size());
@@ -103,10 +107,10 @@ public final class SchedulingAlgorithm {
         return evaluated;
     }
 
-    private List<PreparedFilter> prepare(PodInfo pod, ClusterSnapshot cluster) {
+    private List<PreparedFilter> prepare(CachedPod pod, ClusterSnapshot cluster) {
         var prepared = new ArrayList<PreparedFilter>(filters.size());
         for (FilterPlugin filter : filters) {
-            @Nullable NodePredicate check = filter.prepare(pod, cluster);
+            @Nullable NodePredicate check = filter.preFilter(pod, cluster);
             if (check != null) {
                 prepared.add(new PreparedFilter(filter, check));
             }
@@ -116,10 +120,13 @@ public final class SchedulingAlgorithm {
 
     /** Runs the filters. As upstream, only the first rejection is recorded. */
     private static boolean passes(
-            int index, NodeInfo node, List<PreparedFilter> checks, Diagnosis.Collector rejections) {
+            int index,
+            CachedNode node,
+            List<PreparedFilter> checks,
+            Diagnosis.Collector rejections) {
         for (int i = 0; i < checks.size(); i++) {
             PreparedFilter prepared = checks.get(i);
-            if (prepared.check().check(node) instanceof FilterResult.Rejected rejected) {
+            if (prepared.check().filter(node) instanceof FilterResult.Rejected rejected) {
                 rejections.add(index, prepared.filter(), rejected);
                 return false;
             }
@@ -127,11 +134,12 @@ public final class SchedulingAlgorithm {
         return true;
     }
 
-    private NodeInfo selectBest(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    private CachedNode selectBest(
+            CachedPod pod, List<CachedNode> feasible, ClusterSnapshot cluster) {
         long[] totals = new long[feasible.size()];
         for (ScorePlugin score : scores) {
             if (score.appliesTo(pod, cluster)) {
-                long[] rated = score.scoreNodes(pod, feasible, cluster);
+                long[] rated = score.score(pod, feasible, cluster);
                 for (int i = 0; i < totals.length; i++) {
                     totals[i] += score.weight() * rated[i];
                 }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,11 @@ import java.util.function.UnaryOperator;
 public record SchedulingProfile(
         SchedulingAlgorithm schedulingAlgorithm,
         @Nullable Preemption preemption,
-        UnaryOperator<PodInfo> defaults) {
+        UnaryOperator<CachedPod> defaults,
+        BindingPlugins binding) {
 
     /** Creates a profile with upstream's defaults. */
     public SchedulingProfile(SchedulingAlgorithm schedulingAlgorithm, Preemption preemption) {
-        this(schedulingAlgorithm, preemption, UnaryOperator.identity());
+        this(schedulingAlgorithm, preemption, UnaryOperator.identity(), BindingPlugins.NONE);
     }
 }

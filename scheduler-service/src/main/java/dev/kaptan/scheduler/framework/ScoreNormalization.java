@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.framework;
 
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+
 /** Normalizes raw scores to the range 0 to 100. */
 public final class ScoreNormalization {
 

@@ -1,8 +1,9 @@
 package dev.kaptan.scheduler.framework;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 
 import java.util.List;
 
@@ -14,12 +15,12 @@ public record WeightedScorePlugin(ScorePlugin score, int weight) implements Scor
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo pod, Snapshot cluster) {
         return score.appliesTo(pod, cluster);
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
-        return score.scoreNodes(pod, feasible, cluster);
+    public long[] score(PodInfo pod, List<? extends NodeInfo> feasible, Snapshot cluster) {
+        return score.score(pod, feasible, cluster);
     }
 }

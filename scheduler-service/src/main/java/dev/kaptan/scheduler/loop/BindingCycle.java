@@ -1,18 +1,19 @@
 package dev.kaptan.scheduler.loop;
 
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.device.DeviceRequirements;
+import dev.kaptan.scheduler.framework.BindingPlugins;
 import dev.kaptan.scheduler.framework.Diagnosis;
 import dev.kaptan.scheduler.framework.Preemption;
-import dev.kaptan.scheduler.loop.DeviceBinder.Reservation;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.queue.QueuedPod;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -54,82 +55,110 @@ final class BindingCycle {
         return permits.availablePermits() == maxConcurrency;
     }
 
-    /** Reserves devices for a Pod. Returns null if they were taken in the meantime. */
-    @Nullable Reservation reserve(PodInfo pod, String nodeName) {
-        return pod.rules().devices().isEmpty() && pod.demand().requests().extended().isEmpty()
-                ? Reservation.EMPTY
-                : ports.devices().reserve(pod, nodeName);
-    }
-
-    /** Binds a Pod that is assumed on the Node. */
-    void bind(QueuedPod queued, String nodeName, Reservation devices) {
-        var rules = queued.pod().rules();
-        if (rules.claims().isEmpty() && devices == Reservation.EMPTY) {
-            runAsync(() -> bindNow(queued, nodeName, devices));
+    /**
+     * Runs the reserve and permit plugins for a Pod that is assumed on the Node, and starts its
+     * binding.
+     */
+    void start(QueuedPod queued, String nodeName, BindingPlugins added) {
+        var attempt = new BindingAttempt(queued.pod(), nodeName);
+        try {
+            attempt.reserve(ports.volumes());
+            attempt.reserve(ports.devices());
+            added.reserve().forEach(attempt::reserve);
+            added.permit().forEach(attempt::permit);
+        } catch (RuntimeException failure) {
+            abort(queued.pod(), attempt, failure);
+            return;
+        }
+        if (attempt.isReady() && added.bind().isEmpty()) {
+            runAsync(() -> bindNow(queued, nodeName, attempt));
         } else {
-            executor.execute(() -> bindWithClaims(queued, nodeName, devices));
+            executor.execute(() -> bindWithPlugins(queued, nodeName, attempt, added.bind()));
         }
     }
 
     /**
-     * Binds the Pod's volumes and devices, then the Pod. The wait for volumes does not count
-     * against the concurrency limit, because provisioning can take minutes.
+     * Waits for the permits and the reservations, then binds the Pod. The waits do not count
+     * against the concurrency limit, because provisioning a volume can take minutes.
      */
-    private void bindWithClaims(QueuedPod queued, String nodeName, Reservation devices) {
-        PodInfo pod = queued.pod();
-        String what = "volumes";
+    private void bindWithPlugins(
+            QueuedPod queued,
+            String nodeName,
+            BindingAttempt attempt,
+            List<? extends BindPlugin> binders) {
+        CachedPod pod = queued.pod();
         try {
-            if (!pod.rules().claims().isEmpty()) {
-                ports.volumes().bind(pod, nodeName, () -> cluster.isPlaced(pod.uid()));
-            }
-            what = "devices";
-            devices.write();
-            if (devices != Reservation.EMPTY) {
-                // Requeue the Pods that were rejected while the claim was being allocated.
-                schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
-            }
-        } catch (RuntimeException rejected) {
-            String why = "binding " + what + ": " + rejected.getMessage();
-            runAsync(() -> unreserve(pod, devices, why));
-            return;
+            attempt.awaitPermits(() -> cluster.isPlaced(pod.uid()));
+            attempt.preBind();
+            requeueForDevices(attempt);
+            boolean bound = binders.stream().anyMatch(binder -> binder.bind(pod, nodeName));
+            runAsync(
+                    bound
+                            ? () -> finish(queued, nodeName)
+                            : () -> bindNow(queued, nodeName, attempt));
+        } catch (RuntimeException failure) {
+            abort(pod, attempt, failure);
+        } catch (InterruptedException stopping) {
+            attempt.stopWaiting();
+            Thread.currentThread().interrupt();
         }
-        runAsync(() -> bindNow(queued, nodeName, devices));
     }
 
-    /** Releases the Pod's assumed resources and devices, and reports the failure. */
-    private void unreserve(PodInfo pod, Reservation devices, String why) {
-        if (devices != Reservation.EMPTY) {
-            devices.unreserve();
+    private void bindNow(QueuedPod queued, String nodeName, BindingAttempt attempt) {
+        try {
+            ports.binder().bind(queued.pod(), nodeName);
+        } catch (RuntimeException rejected) {
+            abort(
+                    queued.pod(),
+                    attempt,
+                    new IllegalStateException(
+                            "binding rejected: " + rejected.getMessage(), rejected));
+            return;
+        }
+        finish(queued, nodeName);
+    }
+
+    private void finish(QueuedPod queued, String nodeName) {
+        schedulingQueue.done(queued.pod().uid());
+        metrics.scheduled(queued);
+        ports.reporter().scheduled(queued.pod(), nodeName);
+    }
+
+    /** Releases the Pod's place and its reservations, reports the failure and requeues the Pod. */
+    private void abort(CachedPod pod, BindingAttempt attempt, RuntimeException failure) {
+        attempt.stopWaiting();
+        schedulingQueue.onEvents(cluster.forget(pod.uid()));
+        String message = String.valueOf(failure.getMessage());
+        executor.execute(() -> {
+            // A Pod that may be bound keeps its devices. Its next attempt uses or releases them.
+            attempt.unreserve(failure.getCause() instanceof UnknownOutcomeException);
+            requeueForDevices(attempt);
+            if (failure instanceof BindingAttempt.RejectedException) {
+                runAsync(() -> rejectNow(pod, message));
+            } else {
+                fail(pod, message);
+            }
+        });
+    }
+
+    private void rejectNow(CachedPod pod, String message) {
+        metrics.unschedulable(pod);
+        ports.reporter().unschedulable(pod, message, null);
+        schedulingQueue.retry(pod.uid());
+    }
+
+    /** Requeues the Pods that were rejected while this attempt held devices. */
+    private void requeueForDevices(BindingAttempt attempt) {
+        if (attempt.holdsDevices()) {
             schedulingQueue.onEvents(Set.of(ClusterEvent.DEVICES_CHANGED));
         }
-        schedulingQueue.onEvents(cluster.forget(pod.uid()));
-        failNow(pod, why);
-    }
-
-    private void bindNow(QueuedPod queued, String nodeName, Reservation devices) {
-        PodInfo pod = queued.pod();
-        try {
-            ports.binder().bind(pod.name(), nodeName);
-        } catch (Binder.UnknownOutcomeException unknown) {
-            // Keep the devices reserved, because the Pod may be bound. Its next attempt uses or
-            // releases them.
-            schedulingQueue.onEvents(cluster.forget(pod.uid()));
-            failNow(pod, "binding rejected: " + unknown.getMessage());
-            return;
-        } catch (RuntimeException rejected) {
-            unreserve(pod, devices, "binding rejected: " + rejected.getMessage());
-            return;
-        }
-        schedulingQueue.done(pod.uid());
-        metrics.scheduled(queued);
-        ports.reporter().scheduled(pod, nodeName);
     }
 
     /**
      * Reports an unschedulable Pod, evicts any preemption victims, and holds the Pod until a
      * relevant event occurs.
      */
-    void handleUnschedulable(PodInfo pod, Diagnosis diagnosis, Preemption.Outcome preemption) {
+    void handleUnschedulable(CachedPod pod, Diagnosis diagnosis, Preemption.Outcome preemption) {
         metrics.unschedulable(pod);
         runAsync(() -> {
             switch (preemption) {
@@ -150,21 +179,21 @@ final class BindingCycle {
     }
 
     /** Evicts a victim. A failure is logged, and retried in the preemptor's next attempt. */
-    private void evict(PodInfo victim, PodInfo preemptor) {
+    private void evict(CachedPod victim, CachedPod preemptor) {
         try {
             ports.evictor().evict(victim, preemptor);
             metrics.preempted();
         } catch (RuntimeException rejected) {
-            LOG.warn("{} was not evicted: {}", victim.name(), rejected.getMessage());
+            LOG.warn("{} was not evicted: {}", victim.id(), rejected.getMessage());
         }
     }
 
     /** Reports a failure and requeues the Pod with backoff. */
-    void fail(PodInfo pod, String message) {
+    void fail(CachedPod pod, String message) {
         runAsync(() -> failNow(pod, message));
     }
 
-    private void failNow(PodInfo pod, String message) {
+    private void failNow(CachedPod pod, String message) {
         metrics.failed(pod);
         ports.reporter().failed(pod, message);
         schedulingQueue.retry(pod.uid());

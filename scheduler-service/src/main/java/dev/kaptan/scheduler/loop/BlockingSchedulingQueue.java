@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.loop;
 
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.queue.QueueSizes;
 import dev.kaptan.scheduler.queue.QueuedPod;
 import dev.kaptan.scheduler.queue.SchedulingQueue;
@@ -57,7 +57,7 @@ final class BlockingSchedulingQueue {
                 : Duration.between(clock.instant(), due).plusMillis(1).toNanos();
     }
 
-    void put(PodInfo pod) {
+    void put(CachedPod pod) {
         change(() -> queue.put(pod));
     }
 

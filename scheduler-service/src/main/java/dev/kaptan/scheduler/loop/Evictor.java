@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.loop;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 /** Evicts preemption victims. */
 @FunctionalInterface
@@ -11,5 +11,5 @@ public interface Evictor {
      *
      * @throws RuntimeException if the API server rejects the request; the message gives the reason
      */
-    void evict(PodInfo victim, PodInfo preemptor);
+    void evict(CachedPod victim, CachedPod preemptor);
 }

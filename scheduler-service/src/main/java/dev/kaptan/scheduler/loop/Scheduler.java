@@ -9,12 +9,11 @@ import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.framework.SchedulingProfile;
-import dev.kaptan.scheduler.loop.DeviceBinder.Reservation;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.queue.QueuedPod;
 import dev.kaptan.scheduler.queue.SchedulingQueue;
+import dev.kaptan.service.concurrent.PluginGuard.PluginException;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,52 +102,35 @@ public final class Scheduler {
     }
 
     private void scheduleOne(QueuedPod queued) {
-        PodInfo pod = queued.pod();
+        CachedPod pod = queued.pod();
         if (cluster.isPlaced(pod.uid())) {
             schedulingQueue.done(pod.uid());
             return;
         }
         try {
             SchedulingProfile profile = Objects.requireNonNull(profiles.get(pod.schedulerName()));
-            PodInfo complete = profile.defaults().apply(pod);
+            CachedPod complete = profile.defaults().apply(pod);
             ClusterSnapshot snapshot = cluster.snapshotFor(pod);
             switch (decide(profile, complete, snapshot)) {
-                case ScheduleResult.Scheduled place -> assumeAndBind(queued, place.nodeName());
+                case ScheduleResult.Scheduled place -> {
+                    cluster.assume(pod, place.nodeName());
+                    bindingCycle.start(queued, place.nodeName(), profile.binding());
+                }
                 case ScheduleResult.Unschedulable(Diagnosis diagnosis) ->
                         bindingCycle.handleUnschedulable(
                                 pod, diagnosis, preempt(profile, complete, snapshot, diagnosis));
             }
-        } catch (ExtenderException failure) {
+        } catch (ExtenderException | PluginException failure) {
             bindingCycle.fail(pod, String.valueOf(failure.getMessage()));
         } catch (RuntimeException
                 | StackOverflowError bug) { // a failure for one Pod must not stop the loop
-            LOG.error("scheduling {} failed", pod.name(), bug);
+            LOG.error("scheduling {} failed", pod.id(), bug);
             bindingCycle.fail(pod, bug.toString());
         }
     }
 
-    private void assumeAndBind(QueuedPod queued, String nodeName) {
-        PodInfo pod = queued.pod();
-        // Assume the Pod first: assume() throws for an already bound Pod, which would leak devices
-        // reserved before it.
-        cluster.assume(pod, nodeName);
-        @Nullable Reservation devices = null;
-        try {
-            devices = bindingCycle.reserve(pod, nodeName);
-        } finally {
-            if (devices == null) {
-                schedulingQueue.onEvents(cluster.forget(pod.uid()));
-            }
-        }
-        if (devices == null) {
-            bindingCycle.fail(pod, "devices were allocated elsewhere in the meantime");
-        } else {
-            bindingCycle.bind(queued, nodeName, devices);
-        }
-    }
-
     private ScheduleResult decide(
-            SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot) {
+            SchedulingProfile profile, CachedPod pod, ClusterSnapshot snapshot) {
         long start = System.nanoTime();
         ScheduleResult scheduleResult = profile.schedulingAlgorithm().schedulePod(pod, snapshot);
         metrics.attempted(Duration.ofNanos(System.nanoTime() - start));
@@ -156,7 +138,10 @@ public final class Scheduler {
     }
 
     private Preemption.Outcome preempt(
-            SchedulingProfile profile, PodInfo pod, ClusterSnapshot snapshot, Diagnosis diagnosis) {
+            SchedulingProfile profile,
+            CachedPod pod,
+            ClusterSnapshot snapshot,
+            Diagnosis diagnosis) {
         Preemption preemption = profile.preemption();
         if (preemption == null) {
             return new Preemption.Outcome.NoCandidate("");

@@ -1,15 +1,23 @@
 package dev.kaptan.scheduler.loop;
 
-/** The interfaces through which the scheduler writes to the cluster. */
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.ReservePlugin;
+
+/**
+ * The interfaces through which the scheduler writes to the cluster.
+ *
+ * @param binder binds every Pod that no added plugin binds; it may throw {@link
+ *     UnknownOutcomeException}
+ */
 public record SchedulerApiWriters(
-        Binder binder,
+        BindPlugin binder,
         Evictor evictor,
         SchedulingReporter reporter,
-        VolumeBinder volumes,
+        ReservePlugin volumes,
         DeviceBinder devices) {
 
     /** Creates the writers for a cluster without PersistentVolumeClaims and ResourceClaims. */
-    public SchedulerApiWriters(Binder binder, Evictor evictor, SchedulingReporter reporter) {
-        this(binder, evictor, reporter, (pod, nodeName, desired) -> {}, DeviceBinder.NONE);
+    public SchedulerApiWriters(BindPlugin binder, Evictor evictor, SchedulingReporter reporter) {
+        this(binder, evictor, reporter, (pod, nodeName) -> null, DeviceBinder.NONE);
     }
 }

@@ -1,9 +1,9 @@
 package dev.kaptan.scheduler.loop;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +60,7 @@ public final class SchedulerEventHandlers {
                 Set.of(ClusterEvent.DEVICES_CHANGED, ClusterEvent.NODE_ALLOCATABLE_CHANGED));
     }
 
-    public void podUpdated(PodInfo pod) {
+    public void podUpdated(CachedPod pod) {
         if (pod.stage().finished()) {
             podDeleted(pod.uid());
         } else if (pod.stage().nodeName() != null) {

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.loop;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.queue.QueueSizes;
 import dev.kaptan.scheduler.queue.QueuedPod;
 
@@ -112,7 +112,7 @@ public final class SchedulerMetrics {
         attempts.record(pod.attempts());
     }
 
-    void unschedulable(PodInfo pod) {
+    void unschedulable(CachedPod pod) {
         counter("unschedulable", pod.schedulerName()).increment();
     }
 
@@ -120,7 +120,7 @@ public final class SchedulerMetrics {
         preempted.increment();
     }
 
-    void failed(PodInfo pod) {
+    void failed(CachedPod pod) {
         counter("error", pod.schedulerName()).increment();
     }
 }

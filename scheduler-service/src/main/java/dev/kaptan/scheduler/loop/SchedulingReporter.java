@@ -1,21 +1,21 @@
 package dev.kaptan.scheduler.loop;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
 /** Reports scheduling results to users. The methods block and never throw. */
 public interface SchedulingReporter {
 
-    void scheduled(PodInfo pod, String nodeName);
+    void scheduled(CachedPod pod, String nodeName);
 
     /**
      * Reports that the Pod fits on no Node.
      *
      * @param nominatedNode the Node nominated by preemption, or null
      */
-    void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode);
+    void unschedulable(CachedPod pod, String message, @Nullable String nominatedNode);
 
     /** Reports a scheduling error that is not caused by the Pod. */
-    void failed(PodInfo pod, String message);
+    void failed(CachedPod pod, String message);
 }

@@ -23,8 +23,8 @@ public record AffinityTerm(
         }
     }
 
-    public boolean matches(PodInfo other, Map<String, Map<String, String>> namespaceLabels) {
-        String namespace = other.name().namespace();
+    public boolean matches(CachedPod other, Map<String, Map<String, String>> namespaceLabels) {
+        String namespace = other.id().namespace();
         return (namespaces.contains(namespace)
                         || namespaceSelector.matches(
                                 namespaceLabels.getOrDefault(namespace, Map.of())))

@@ -18,9 +18,9 @@ public record DisruptionBudget(
      * Returns whether evicting the Pod would consume the budget. As in upstream's preemption, an
      * empty selector matches no Pods.
      */
-    public boolean covers(PodInfo pod) {
+    public boolean covers(CachedPod pod) {
         return !selector.requirements().isEmpty()
                 && selector.matches(pod.labels())
-                && !disruptedPods.contains(pod.name().name());
+                && !disruptedPods.contains(pod.id().name());
     }
 }

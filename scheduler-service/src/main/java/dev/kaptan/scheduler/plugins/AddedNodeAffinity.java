@@ -1,12 +1,13 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 import java.util.Set;
@@ -33,9 +34,9 @@ public final class AddedNodeAffinity implements FilterPlugin {
     }
 
     @Override
-    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
         return node ->
-                terms.stream().anyMatch(term -> term.matches(node.description()))
+                terms.stream().anyMatch(term -> term.matches(CachedNode.of(node).description()))
                         ? FilterResult.FEASIBLE
                         : REJECTED;
     }

@@ -1,10 +1,12 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 
@@ -19,23 +21,21 @@ public final class BalancedAllocation implements ScorePlugin {
         return "NodeResourcesBalancedAllocation";
     }
 
-    @Override
-    public int weight() {
-        return 1;
-    }
-
     /**
      * Returns false for a Pod without CPU and memory requests, which cannot change a Node's
      * balance.
      */
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         ComputeResourceAmounts requested = pod.demand().requests();
         return requested.cpuMillis() > 0 || requested.memoryBytes() > 0;
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         ComputeResourceAmounts requested = pod.demand().requests();
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
@@ -44,7 +44,7 @@ public final class BalancedAllocation implements ScorePlugin {
         return scores;
     }
 
-    static long score(ComputeResourceAmounts requested, NodeInfo node) {
+    static long score(ComputeResourceAmounts requested, CachedNode node) {
         ComputeResourceAmounts total = node.description().allocatable();
         ComputeResourceAmounts taken = node.requested();
         double cpu = share(taken.cpuMillis() + requested.cpuMillis(), total.cpuMillis());

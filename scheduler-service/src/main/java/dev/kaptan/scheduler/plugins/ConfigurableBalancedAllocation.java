@@ -1,9 +1,11 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 import java.util.Set;
@@ -25,17 +27,9 @@ public final class ConfigurableBalancedAllocation implements ScorePlugin {
     }
 
     @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
-        return true;
-    }
-
-    @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod, feasible.get(i));
@@ -43,7 +37,7 @@ public final class ConfigurableBalancedAllocation implements ScorePlugin {
         return scores;
     }
 
-    private long score(PodInfo pod, NodeInfo node) {
+    private long score(CachedPod pod, CachedNode node) {
         double[] shares =
                 resources.stream()
                         .map(name -> ResourceUtilization.of(name, pod.demand(), node, false))

@@ -1,9 +1,12 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.HashSet;
 import java.util.List;
@@ -31,18 +34,22 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         return pod.owner() != null && pod.rules().podAffinity().spread().isEmpty();
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
+        var feasible = CachedNode.of(nodes);
         String owner = Objects.requireNonNull(pod.owner());
         double nodeWeight = weightOf(feasible.size());
         double zoneWeight = weightOf(zones(feasible).size());
         long[] crowding = new long[feasible.size()];
         for (int i = 0; i < crowding.length; i++) {
-            NodeInfo node = feasible.get(i);
+            CachedNode node = feasible.get(i);
             String zone = node.description().zone();
             double crowd = node.podsOf(owner) * nodeWeight + (NODE_SKEW - 1);
             if (!zone.isEmpty()) {
@@ -58,9 +65,9 @@ public final class DefaultTopologySpreadScore implements ScorePlugin {
         return Math.log(domains + 2);
     }
 
-    private static Set<String> zones(List<NodeInfo> nodes) {
+    private static Set<String> zones(List<CachedNode> nodes) {
         var zones = new HashSet<String>();
-        for (NodeInfo node : nodes) {
+        for (CachedNode node : nodes) {
             zones.add(node.description().zone());
         }
         zones.remove("");

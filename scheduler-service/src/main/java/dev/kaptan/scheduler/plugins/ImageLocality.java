@@ -1,9 +1,12 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 import java.util.Map;
@@ -25,12 +28,9 @@ public final class ImageLocality implements ScorePlugin {
     }
 
     @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
         for (String image : pod.demand().images()) {
             if (cluster.nodesByImage().containsKey(normalized(image))) {
                 return true;
@@ -40,7 +40,10 @@ public final class ImageLocality implements ScorePlugin {
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
+        var feasible = CachedNode.of(nodes);
         List<String> images =
                 pod.demand().images().stream().map(ImageLocality::normalized).toList();
         long[] scores = new long[feasible.size()];
@@ -50,7 +53,7 @@ public final class ImageLocality implements ScorePlugin {
         return scores;
     }
 
-    private static long score(List<String> images, NodeInfo node, ClusterSnapshot cluster) {
+    private static long score(List<String> images, CachedNode node, ClusterSnapshot cluster) {
         Map<String, Long> there = node.description().images();
         long imageScore = 0;
         for (String image : images) {

@@ -1,15 +1,17 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
 import dev.kaptan.scheduler.model.AffinityTerm;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,9 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
         PodAffinityTerms affinityTerms = pod.rules().podAffinity();
         TopologyDomainWeights existingAntiAffinity = existingAntiAffinityCounts(pod, cluster);
         if (affinityTerms.requiredAffinity().isEmpty()
@@ -52,14 +56,19 @@ public final class InterPodAffinity implements FilterPlugin {
                         && matchesAll(affinityTerms.requiredAffinity(), pod, cluster);
         return node -> {
             if (!satisfiesAffinity(
-                    affinityTerms.requiredAffinity(), affinityCounts, mayBeFirst, node)) {
+                    affinityTerms.requiredAffinity(),
+                    affinityCounts,
+                    mayBeFirst,
+                    CachedNode.of(node))) {
                 return AFFINITY_MISMATCH;
             }
             if (!satisfiesAntiAffinity(
-                    affinityTerms.requiredAntiAffinity(), antiAffinityCounts, node)) {
+                    affinityTerms.requiredAntiAffinity(),
+                    antiAffinityCounts,
+                    CachedNode.of(node))) {
                 return ANTI_AFFINITY_MISMATCH;
             }
-            return existingAntiAffinity.of(node.description()) > 0
+            return existingAntiAffinity.of(CachedNode.of(node).description()) > 0
                     ? EXISTING_ANTI_AFFINITY_MISMATCH
                     : FilterResult.FEASIBLE;
         };
@@ -67,7 +76,7 @@ public final class InterPodAffinity implements FilterPlugin {
 
     /** Returns the topology domains with an existing Pod whose anti-affinity matches this Pod. */
     private static TopologyDomainWeights existingAntiAffinityCounts(
-            PodInfo pod, ClusterSnapshot cluster) {
+            CachedPod pod, ClusterSnapshot cluster) {
         var existingAntiAffinity = new TopologyDomainWeights();
         for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
             for (AffinityTerm term : resident.pod().rules().podAffinity().requiredAntiAffinity()) {
@@ -90,8 +99,8 @@ public final class InterPodAffinity implements FilterPlugin {
         }
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeInfo node = nodes.get(i);
-            for (PodInfo other : node.pods()) {
+            CachedNode node = nodes.get(i);
+            for (CachedPod other : node.pods()) {
                 collect(
                         affinityTerms,
                         cluster.namespaceLabels(),
@@ -106,8 +115,8 @@ public final class InterPodAffinity implements FilterPlugin {
     private static void collect(
             PodAffinityTerms affinityTerms,
             Map<String, Map<String, String>> namespaceLabels,
-            NodeInfo node,
-            PodInfo other,
+            CachedNode node,
+            CachedPod other,
             TopologyDomainWeights affinityCounts,
             TopologyDomainWeights antiAffinityCounts) {
         boolean matchesAffinity =
@@ -133,7 +142,7 @@ public final class InterPodAffinity implements FilterPlugin {
             List<AffinityTerm> terms,
             TopologyDomainWeights affinityCounts,
             boolean mayBeFirst,
-            NodeInfo node) {
+            CachedNode node) {
         for (AffinityTerm term : terms) {
             boolean hasKey = node.description().labels().containsKey(term.topologyKey());
             boolean hasMatch = affinityCounts.of(term.topologyKey(), node.description()) > 0;
@@ -145,7 +154,7 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     private static boolean satisfiesAntiAffinity(
-            List<AffinityTerm> terms, TopologyDomainWeights antiAffinityCounts, NodeInfo node) {
+            List<AffinityTerm> terms, TopologyDomainWeights antiAffinityCounts, CachedNode node) {
         for (AffinityTerm term : terms) {
             if (antiAffinityCounts.of(term.topologyKey(), node.description()) > 0) {
                 return false;
@@ -155,7 +164,7 @@ public final class InterPodAffinity implements FilterPlugin {
     }
 
     private static boolean matchesAll(
-            List<AffinityTerm> terms, PodInfo pod, ClusterSnapshot cluster) {
+            List<AffinityTerm> terms, CachedPod pod, ClusterSnapshot cluster) {
         return terms.stream().allMatch(term -> term.matches(pod, cluster.namespaceLabels()));
     }
 

@@ -1,12 +1,15 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
-import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.model.AffinityTerm;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
@@ -47,13 +50,18 @@ public final class InterPodAffinityScore implements ScorePlugin {
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
         return !pod.rules().podAffinity().preferred().isEmpty()
                 || !cluster.podsWithAffinity().isEmpty();
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
+        var feasible = CachedNode.of(nodes);
         var topologyScores = new TopologyDomainWeights();
         addIncomingPodTerms(pod.rules().podAffinity(), cluster, topologyScores);
         addExistingPodTerms(pod, cluster, topologyScores);
@@ -70,8 +78,8 @@ public final class InterPodAffinityScore implements ScorePlugin {
             TopologyDomainWeights topologyScores) {
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size() && !affinityTerms.preferred().isEmpty(); i++) {
-            NodeInfo node = nodes.get(i);
-            for (PodInfo other : node.pods()) {
+            CachedNode node = nodes.get(i);
+            for (CachedPod other : node.pods()) {
                 for (AffinityTerm.Weighted preferred : affinityTerms.preferred()) {
                     AffinityTerm term = preferred.term();
                     if (term.matches(other, cluster.namespaceLabels())) {
@@ -84,7 +92,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
     }
 
     private void addExistingPodTerms(
-            PodInfo pod, ClusterSnapshot cluster, TopologyDomainWeights topologyScores) {
+            CachedPod pod, ClusterSnapshot cluster, TopologyDomainWeights topologyScores) {
         for (ClusterSnapshot.PodOnNode resident : cluster.podsWithAffinity()) {
             PodAffinityTerms theirs = resident.pod().rules().podAffinity();
             for (AffinityTerm.Weighted preferred : ignoresPreferences ? NONE : theirs.preferred()) {
@@ -105,7 +113,7 @@ public final class InterPodAffinityScore implements ScorePlugin {
     private static void addIfMatches(
             AffinityTerm term,
             int weight,
-            PodInfo pod,
+            CachedPod pod,
             ClusterSnapshot.PodOnNode resident,
             ClusterSnapshot cluster,
             TopologyDomainWeights topologyScores) {

@@ -1,10 +1,12 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 
 import java.util.List;
@@ -18,17 +20,9 @@ public final class LeastAllocated implements ScorePlugin {
     }
 
     @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
-        return true;
-    }
-
-    @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod.demand(), feasible.get(i));
@@ -36,7 +30,7 @@ public final class LeastAllocated implements ScorePlugin {
         return scores;
     }
 
-    static long score(PodResourceDemand demand, NodeInfo node) {
+    static long score(PodResourceDemand demand, CachedNode node) {
         ComputeResourceAmounts total = node.description().allocatable();
         long cpu = left(node.scoredCpuMillis() + demand.scoredCpuMillis(), total.cpuMillis());
         long memory =

@@ -1,14 +1,15 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,15 @@ public final class NodeAffinity implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         SchedulingConstraints rules = pod.rules();
         return rules.nodeSelector().isEmpty() && rules.requiredTerms() == null
                 ? null
-                : node -> fits(pod, node);
+                : node -> fits(pod, CachedNode.of(node));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         SchedulingConstraints rules = pod.rules();
         boolean matches =
                 selects(rules.nodeSelector(), node.description())

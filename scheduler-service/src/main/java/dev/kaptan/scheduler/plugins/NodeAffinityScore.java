@@ -1,11 +1,13 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.framework.ScoreNormalization;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import java.util.List;
 
@@ -37,12 +39,15 @@ public final class NodeAffinityScore implements ScorePlugin {
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         return !pod.rules().preferredTerms().isEmpty() || !added.isEmpty();
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         long[] matched = new long[feasible.size()];
         for (int i = 0; i < matched.length; i++) {
             matched[i] =
@@ -52,7 +57,8 @@ public final class NodeAffinityScore implements ScorePlugin {
         return ScoreNormalization.highestIsBest(matched);
     }
 
-    private static long weightMatched(List<ParsedNodeSelectorTerm.Preferred> terms, NodeInfo node) {
+    private static long weightMatched(
+            List<ParsedNodeSelectorTerm.Preferred> terms, CachedNode node) {
         long sum = 0;
         for (ParsedNodeSelectorTerm.Preferred preferred : terms) {
             if (preferred.term().matches(node.description())) {

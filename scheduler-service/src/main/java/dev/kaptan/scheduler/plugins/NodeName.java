@@ -1,12 +1,13 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,12 @@ public final class NodeName implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.stage().nodeName() == null ? null : node -> fits(pod, node);
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        return pod.stage().nodeName() == null ? null : node -> fits(pod, CachedNode.of(node));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         return node.name().equals(pod.stage().nodeName()) ? FilterResult.FEASIBLE : REJECTED;
     }
 

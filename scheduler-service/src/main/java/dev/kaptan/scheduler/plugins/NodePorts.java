@@ -1,13 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.HostPort;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,12 @@ public final class NodePorts implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.demand().hostPorts().isEmpty() ? null : node -> fits(pod, node);
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        return pod.demand().hostPorts().isEmpty() ? null : node -> fits(pod, CachedNode.of(node));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         for (HostPort desired : pod.demand().hostPorts()) {
             for (HostPort taken : node.hostPorts()) {
                 if (desired.conflictsWith(taken)) {

@@ -1,13 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.selector.Taint;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.Set;
 
@@ -28,11 +29,12 @@ public final class NodeReady implements FilterPlugin {
     }
 
     @Override
-    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        return node -> fits(pod, node);
+    public NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        return node -> fits(pod, CachedNode.of(node));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         return switch (node.description().readiness()) {
             case READY -> FilterResult.FEASIBLE;
             case NOT_READY -> checkTaint(pod, NOT_READY);
@@ -40,7 +42,7 @@ public final class NodeReady implements FilterPlugin {
         };
     }
 
-    private static FilterResult checkTaint(PodInfo pod, Taint taint) {
+    private static FilterResult checkTaint(CachedPod pod, Taint taint) {
         return pod.rules().tolerates(taint)
                 ? FilterResult.FEASIBLE
                 : TaintToleration.rejection(taint);

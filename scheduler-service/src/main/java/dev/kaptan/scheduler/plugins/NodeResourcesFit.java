@@ -1,14 +1,15 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.device.DeviceLookup;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,11 +43,12 @@ public final class NodeResourcesFit implements FilterPlugin {
     }
 
     @Override
-    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         ComputeResourceAmounts requested = withoutIgnored(pod.demand().requests());
         Set<String> provided = devices.extendedResourcesOf(pod);
         if (provided.isEmpty()) {
-            return node -> fits(requested, node);
+            return node -> fits(requested, CachedNode.of(node));
         }
         // DynamicResources checks the resources that devices provide and the Node does not
         // advertise.
@@ -56,9 +58,12 @@ public final class NodeResourcesFit implements FilterPlugin {
                                 requested,
                                 name ->
                                         provided.contains(name)
-                                                && node.description().allocatable().extended(name)
+                                                && CachedNode.of(node)
+                                                                .description()
+                                                                .allocatable()
+                                                                .extended(name)
                                                         == 0),
-                        node);
+                        CachedNode.of(node));
     }
 
     private ComputeResourceAmounts withoutIgnored(ComputeResourceAmounts requested) {
@@ -82,15 +87,15 @@ public final class NodeResourcesFit implements FilterPlugin {
         return ignored.contains(name) || ignored.contains(name.substring(0, name.indexOf('/') + 1));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         return fits(pod.demand().requests(), node);
     }
 
-    private static FilterResult fits(ComputeResourceAmounts requested, NodeInfo node) {
+    private static FilterResult fits(ComputeResourceAmounts requested, CachedNode node) {
         return hasCapacity(requested, node) ? FilterResult.FEASIBLE : explain(requested, node);
     }
 
-    private static boolean hasCapacity(ComputeResourceAmounts requested, NodeInfo node) {
+    private static boolean hasCapacity(ComputeResourceAmounts requested, CachedNode node) {
         ComputeResourceAmounts total = node.description().allocatable();
         ComputeResourceAmounts taken = node.requested();
         return node.podCount() < node.description().maxPods()
@@ -122,7 +127,7 @@ public final class NodeResourcesFit implements FilterPlugin {
                 .toList();
     }
 
-    private static FilterResult explain(ComputeResourceAmounts requested, NodeInfo node) {
+    private static FilterResult explain(ComputeResourceAmounts requested, CachedNode node) {
         ComputeResourceAmounts total = node.description().allocatable();
         ComputeResourceAmounts taken = node.requested();
         var reasons = new ArrayList<String>();
@@ -144,7 +149,7 @@ public final class NodeResourcesFit implements FilterPlugin {
         return new FilterResult.Rejected(reasons, fitsOnEmptyNode(requested, node));
     }
 
-    private static boolean fitsOnEmptyNode(ComputeResourceAmounts requested, NodeInfo node) {
+    private static boolean fitsOnEmptyNode(ComputeResourceAmounts requested, CachedNode node) {
         ComputeResourceAmounts total = node.description().allocatable();
         return node.description().maxPods() > 0
                 && isSufficient(requested.cpuMillis(), 0, total.cpuMillis())

@@ -1,13 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.selector.Taint;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +31,12 @@ public final class NodeUnschedulable implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        return pod.rules().tolerates(CORDONED) ? null : NodeUnschedulable::fits;
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        return pod.rules().tolerates(CORDONED) ? null : node -> fits(CachedNode.of(node));
     }
 
-    static FilterResult fits(NodeInfo node) {
+    static FilterResult fits(CachedNode node) {
         return node.description().unschedulable() ? REJECTED : FilterResult.FEASIBLE;
     }
 

@@ -1,12 +1,13 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.volume.CsiVolumeId;
 import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 
@@ -33,13 +34,14 @@ public final class NodeVolumeLimits implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         var desired =
                 pod.rules().claims().isEmpty() ? Set.<CsiVolumeId>of() : limits.volumesOf(pod);
-        return desired.isEmpty() ? null : node -> fits(desired, node);
+        return desired.isEmpty() ? null : node -> fits(desired, CachedNode.of(node));
     }
 
-    private FilterResult fits(Set<CsiVolumeId> desired, NodeInfo node) {
+    private FilterResult fits(Set<CsiVolumeId> desired, CachedNode node) {
         var capacity = limits.limitsOn(node.name());
         if (desired.stream().noneMatch(volume -> capacity.containsKey(volume.driver()))) {
             return FilterResult.FEASIBLE;

@@ -1,12 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,9 @@ public final class PodTopologySpread implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
         List<SpreadConstraint> required =
                 pod.rules().podAffinity().spread().stream()
                         .filter(SpreadConstraint::required)
@@ -39,10 +43,10 @@ public final class PodTopologySpread implements FilterPlugin {
         }
         var limits =
                 required.stream().map(one -> DomainLimit.of(one, required, pod, cluster)).toList();
-        return node -> fits(limits, node);
+        return node -> fits(limits, CachedNode.of(node));
     }
 
-    static FilterResult fits(List<DomainLimit> limits, NodeInfo node) {
+    static FilterResult fits(List<DomainLimit> limits, CachedNode node) {
         for (DomainLimit limit : limits) {
             SpreadConstraint constraint = limit.counts().constraint();
             @Nullable String domain = node.description().labels().get(constraint.topologyKey());
@@ -76,7 +80,7 @@ public final class PodTopologySpread implements FilterPlugin {
         static DomainLimit of(
                 SpreadConstraint constraint,
                 List<SpreadConstraint> all,
-                PodInfo pod,
+                CachedPod pod,
                 ClusterSnapshot cluster) {
             var counts = TopologySpreadCounts.of(constraint, all, pod, cluster);
             int self = constraint.pods().matches(pod.labels()) ? 1 : 0;

@@ -1,9 +1,12 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
 import org.jspecify.annotations.Nullable;
@@ -27,12 +30,16 @@ public final class PodTopologySpreadScore implements ScorePlugin {
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
+    public boolean appliesTo(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         return pod.rules().podAffinity().spread().stream().anyMatch(one -> !one.required());
     }
 
     @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
+        var feasible = CachedNode.of(nodes);
         List<SpreadConstraint> soft =
                 pod.rules().podAffinity().spread().stream().filter(one -> !one.required()).toList();
         double[] rawScores = new double[feasible.size()];
@@ -47,7 +54,7 @@ public final class PodTopologySpreadScore implements ScorePlugin {
     }
 
     private static void add(
-            double[] rawScores, TopologySpreadCounts counts, List<NodeInfo> feasible) {
+            double[] rawScores, TopologySpreadCounts counts, List<CachedNode> feasible) {
         SpreadConstraint constraint = counts.constraint();
         double weight = Math.log(counts.byDomain().size() + 2);
         for (int i = 0; i < rawScores.length; i++) {
@@ -60,7 +67,7 @@ public final class PodTopologySpreadScore implements ScorePlugin {
 
     /** Sets the score to 0 for each Node that lacks the topology label of a constraint. */
     private static long[] withoutUnlabelled(
-            long[] scores, List<SpreadConstraint> soft, List<NodeInfo> feasible) {
+            long[] scores, List<SpreadConstraint> soft, List<CachedNode> feasible) {
         for (int i = 0; i < scores.length; i++) {
             for (SpreadConstraint constraint : soft) {
                 if (domainOf(feasible.get(i), constraint) == null) {
@@ -71,7 +78,7 @@ public final class PodTopologySpreadScore implements ScorePlugin {
         return scores;
     }
 
-    private static @Nullable String domainOf(NodeInfo node, SpreadConstraint constraint) {
+    private static @Nullable String domainOf(CachedNode node, SpreadConstraint constraint) {
         return node.description().labels().get(constraint.topologyKey());
     }
 }

@@ -1,12 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.config.ScoringStrategy;
 import dev.kaptan.scheduler.config.ScoringStrategy.Type;
 import dev.kaptan.scheduler.config.ScoringStrategy.UtilizationShapePoint;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 
 import java.util.List;
@@ -31,17 +33,9 @@ public final class ResourceAllocationScore implements ScorePlugin {
     }
 
     @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
-        return true;
-    }
-
-    @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         long[] scores = new long[feasible.size()];
         for (int i = 0; i < scores.length; i++) {
             scores[i] = score(pod.demand(), feasible.get(i));
@@ -49,7 +43,7 @@ public final class ResourceAllocationScore implements ScorePlugin {
         return scores;
     }
 
-    private long score(PodResourceDemand demand, NodeInfo node) {
+    private long score(PodResourceDemand demand, CachedNode node) {
         boolean byShape = strategy.type() == Type.REQUESTED_TO_CAPACITY_RATIO;
         long sum = 0;
         long weights = 0;

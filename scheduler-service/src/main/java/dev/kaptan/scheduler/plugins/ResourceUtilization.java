@@ -1,7 +1,7 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 
 /** A Node's allocatable amount of one resource, and the amount requested once the Pod is added. */
@@ -14,7 +14,7 @@ record ResourceUtilization(long taken, long total) {
      * @param useDefaultRequests whether containers without requests count as 100m CPU and 200 MB
      */
     static ResourceUtilization of(
-            String name, PodResourceDemand demand, NodeInfo node, boolean useDefaultRequests) {
+            String name, PodResourceDemand demand, CachedNode node, boolean useDefaultRequests) {
         ComputeResourceAmounts total = node.description().allocatable();
         ComputeResourceAmounts taken = node.requested();
         ComputeResourceAmounts requested = demand.requests();

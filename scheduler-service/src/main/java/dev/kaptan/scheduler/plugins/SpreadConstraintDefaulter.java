@@ -2,9 +2,9 @@ package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.scheduler.config.DefaultSpreadConstraint;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Applies a profile's default topology spread constraints to Pods that define none. Skips Pods that
  * belong to no Service or controller.
  */
-public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
+public final class SpreadConstraintDefaulter implements UnaryOperator<CachedPod> {
     private final List<DefaultSpreadConstraint> constraints;
     private final DefaultSelectorLookup lookup;
 
@@ -26,7 +26,7 @@ public final class SpreadConstraintDefaulter implements UnaryOperator<PodInfo> {
     }
 
     @Override
-    public PodInfo apply(PodInfo pod) {
+    public CachedPod apply(CachedPod pod) {
         if (!pod.rules().podAffinity().spread().isEmpty()) {
             return pod;
         }

@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.device.DeviceLookup;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 

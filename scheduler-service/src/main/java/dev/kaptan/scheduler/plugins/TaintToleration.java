@@ -1,13 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.selector.Taint;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.Set;
 
@@ -20,11 +21,12 @@ public final class TaintToleration implements FilterPlugin {
     }
 
     @Override
-    public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
-        return node -> fits(pod, node);
+    public NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        return node -> fits(pod, CachedNode.of(node));
     }
 
-    static FilterResult fits(PodInfo pod, NodeInfo node) {
+    static FilterResult fits(CachedPod pod, CachedNode node) {
         for (Taint taint : node.description().taints()) {
             if (taint.preventsScheduling() && !pod.rules().tolerates(taint)) {
                 return rejection(taint);

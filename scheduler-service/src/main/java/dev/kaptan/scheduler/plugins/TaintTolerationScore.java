@@ -1,11 +1,13 @@
 package dev.kaptan.scheduler.plugins;
 
 import dev.kaptan.helpers.selector.Taint;
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
+import dev.kaptan.plugin.scheduler.NodeInfo;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.framework.ScoreNormalization;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.List;
 
@@ -23,12 +25,9 @@ public final class TaintTolerationScore implements ScorePlugin {
     }
 
     @Override
-    public boolean appliesTo(PodInfo pod, ClusterSnapshot cluster) {
-        return true;
-    }
-
-    @Override
-    public long[] scoreNodes(PodInfo pod, List<NodeInfo> feasible, ClusterSnapshot cluster) {
+    public long[] score(PodInfo info, List<? extends NodeInfo> nodes, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var feasible = CachedNode.of(nodes);
         long[] untolerated = new long[feasible.size()];
         for (int i = 0; i < untolerated.length; i++) {
             untolerated[i] = untolerated(pod, feasible.get(i));
@@ -36,7 +35,7 @@ public final class TaintTolerationScore implements ScorePlugin {
         return ScoreNormalization.lowestIsBest(untolerated);
     }
 
-    private static long untolerated(PodInfo pod, NodeInfo node) {
+    private static long untolerated(CachedPod pod, CachedNode node) {
         long count = 0;
         for (Taint taint : node.description().taints()) {
             if (taint.effect().equals(Taint.PREFER_NO_SCHEDULE) && !pod.rules().tolerates(taint)) {

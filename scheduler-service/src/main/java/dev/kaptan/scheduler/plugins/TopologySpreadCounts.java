@@ -1,10 +1,10 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.FilterResult;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.SpreadConstraint;
 
 import org.jspecify.annotations.Nullable;
@@ -23,12 +23,12 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
     static TopologySpreadCounts of(
             SpreadConstraint constraint,
             List<SpreadConstraint> all,
-            PodInfo pod,
+            CachedPod pod,
             ClusterSnapshot cluster) {
         var counts = new HashMap<String, Integer>();
         NodeTable nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
-            NodeInfo node = nodes.get(i);
+            CachedNode node = nodes.get(i);
             @Nullable String domain = node.description().labels().get(constraint.topologyKey());
             if (domain != null && hasAllKeys(node, all) && isEligible(constraint, pod, node)) {
                 counts.merge(domain, selectedOn(node, constraint, pod), Integer::sum);
@@ -37,7 +37,7 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
         return new TopologySpreadCounts(constraint, counts);
     }
 
-    private static boolean hasAllKeys(NodeInfo node, List<SpreadConstraint> all) {
+    private static boolean hasAllKeys(CachedNode node, List<SpreadConstraint> all) {
         for (SpreadConstraint constraint : all) {
             if (!node.description().labels().containsKey(constraint.topologyKey())) {
                 return false;
@@ -46,18 +46,18 @@ record TopologySpreadCounts(SpreadConstraint constraint, Map<String, Integer> by
         return true;
     }
 
-    private static boolean isEligible(SpreadConstraint constraint, PodInfo pod, NodeInfo node) {
+    private static boolean isEligible(SpreadConstraint constraint, CachedPod pod, CachedNode node) {
         return (!constraint.honorsAffinity()
                         || NodeAffinity.fits(pod, node) instanceof FilterResult.Feasible)
                 && (!constraint.honorsTaints()
                         || TaintToleration.fits(pod, node) instanceof FilterResult.Feasible);
     }
 
-    private static int selectedOn(NodeInfo node, SpreadConstraint constraint, PodInfo pod) {
+    private static int selectedOn(CachedNode node, SpreadConstraint constraint, CachedPod pod) {
         int selected = 0;
-        for (PodInfo other : node.pods()) {
+        for (CachedPod other : node.pods()) {
             if (!other.stage().terminating()
-                    && other.name().namespace().equals(pod.name().namespace())
+                    && other.id().namespace().equals(pod.id().namespace())
                     && constraint.pods().matches(other.labels())) {
                 selected++;
             }

@@ -1,12 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
-import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 import dev.kaptan.scheduler.volume.VolumeRequirements;
 
@@ -38,13 +40,14 @@ public final class VolumeBinding implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
         if (pod.rules().claims().isEmpty()) {
             return null;
         }
         var requirements = volumes.of(pod);
         return requirements.rejection() == null
-                ? node -> fits(requirements, node.description())
+                ? node -> fits(requirements, CachedNode.of(node).description())
                 : new NodePredicate.RejectAll(requirements.rejection());
     }
 

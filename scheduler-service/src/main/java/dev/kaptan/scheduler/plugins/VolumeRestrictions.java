@@ -1,12 +1,14 @@
 package dev.kaptan.scheduler.plugins;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.volume.VolumeLookup;
 
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,9 @@ public final class VolumeRestrictions implements FilterPlugin {
     }
 
     @Override
-    public @Nullable NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+    public @Nullable NodePredicate preFilter(PodInfo info, Snapshot snapshot) {
+        var pod = CachedPod.of(info);
+        var cluster = ClusterSnapshot.of(snapshot);
         if (pod.rules().claims().isEmpty()) {
             return null;
         }
@@ -43,11 +47,11 @@ public final class VolumeRestrictions implements FilterPlugin {
                 : node -> TAKEN;
     }
 
-    private static boolean isTaken(Set<String> claims, PodInfo pod, NodeTable nodes) {
+    private static boolean isTaken(Set<String> claims, CachedPod pod, NodeTable nodes) {
         for (int i = 0; i < nodes.size(); i++) {
-            for (PodInfo other : nodes.get(i).pods()) {
+            for (CachedPod other : nodes.get(i).pods()) {
                 if (!other.uid().equals(pod.uid())
-                        && other.name().namespace().equals(pod.name().namespace())
+                        && other.id().namespace().equals(pod.id().namespace())
                         && other.rules().claims().stream()
                                 .anyMatch(use -> claims.contains(use.name()))) {
                     return true;

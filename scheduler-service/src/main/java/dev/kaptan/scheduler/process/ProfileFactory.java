@@ -1,21 +1,28 @@
 package dev.kaptan.scheduler.process;
 
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.PermitPlugin;
+import dev.kaptan.plugin.scheduler.ReservePlugin;
+import dev.kaptan.plugin.scheduler.SchedulerPlugin;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.config.DefaultSpreadConstraint;
 import dev.kaptan.scheduler.config.PluginArgs;
+import dev.kaptan.scheduler.config.ProfilePlugins;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.config.ScoringStrategy;
 import dev.kaptan.scheduler.device.DeviceLookup;
+import dev.kaptan.scheduler.framework.BindingPlugins;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.Extender;
-import dev.kaptan.scheduler.framework.FilterPlugin;
+import dev.kaptan.scheduler.framework.GuardedPlugin;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
 import dev.kaptan.scheduler.framework.SchedulingProfile;
-import dev.kaptan.scheduler.framework.ScorePlugin;
 import dev.kaptan.scheduler.framework.WeightedScorePlugin;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.plugins.AddedNodeAffinity;
 import dev.kaptan.scheduler.plugins.ConfigurableBalancedAllocation;
 import dev.kaptan.scheduler.plugins.DefaultTopologySpreadScore;
@@ -68,23 +75,33 @@ final class ProfileFactory {
     }
 
     /** Returns the profiles by scheduler name. */
-    Map<String, SchedulingProfile> of(SchedulerConfig config) {
+    Map<String, SchedulingProfile> of(SchedulerConfig config, List<GuardedPlugin> added) {
         var profiles = new LinkedHashMap<String, SchedulingProfile>();
         config.profiles()
                 .forEach(each ->
                         profiles.put(
                                 each.schedulerName(),
-                                profile(each, config.ignoredResources(each))));
+                                profile(each, config.ignoredResources(each), added)));
         return profiles;
     }
 
     private SchedulingProfile profile(
-            SchedulerConfig.Profile config, Set<String> ignoredResources) {
+            SchedulerConfig.Profile config,
+            Set<String> ignoredResources,
+            List<GuardedPlugin> added) {
+        var plugins = config.plugins();
         var filters = filters(config, ignoredResources);
+        filters.addAll(enabled(added, FilterPlugin.class, "filter", plugins));
+        var scores = new ArrayList<>(scores(config));
+        for (var each : enabled(added, ScorePlugin.class, "score", plugins)) {
+            scores.add(
+                    new WeightedScorePlugin(
+                            each, plugins.weightOfAdded(each.name(), each.weight())));
+        }
         var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         filters,
-                        scores(config),
+                        scores,
                         List.copyOf(extenders),
                         new NodeSampling(config.percentageOfNodesToScore()),
                         new SplittableRandom());
@@ -99,10 +116,27 @@ final class ProfileFactory {
                                 candidates.absolute(),
                                 new SplittableRandom())
                         : null;
-        return new SchedulingProfile(schedulingAlgorithm, preemption, defaults(config));
+        return new SchedulingProfile(
+                schedulingAlgorithm,
+                preemption,
+                defaults(config),
+                new BindingPlugins(
+                        enabled(added, ReservePlugin.class, "reserve", plugins),
+                        enabled(added, PermitPlugin.class, "permit", plugins),
+                        enabled(added, BindPlugin.class, "bind", plugins)));
     }
 
-    private UnaryOperator<PodInfo> defaults(SchedulerConfig.Profile config) {
+    private static List<GuardedPlugin> enabled(
+            List<GuardedPlugin> added,
+            Class<? extends SchedulerPlugin> type,
+            String point,
+            ProfilePlugins profile) {
+        return added.stream()
+                .filter(each -> each.is(type) && profile.enablesAdded(point, each.name()))
+                .toList();
+    }
+
+    private UnaryOperator<CachedPod> defaults(SchedulerConfig.Profile config) {
         List<DefaultSpreadConstraint> spread = config.args().spread();
         return spread == null || spread.isEmpty()
                 ? UnaryOperator.identity()

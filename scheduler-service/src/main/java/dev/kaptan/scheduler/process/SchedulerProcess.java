@@ -8,6 +8,10 @@ import dev.kaptan.client.election.LeaseClient;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.plugin.cache.Lister;
+import dev.kaptan.plugin.scheduler.BindPlugin;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.SchedulerPlugin;
 import dev.kaptan.scheduler.api.ApiBinder;
 import dev.kaptan.scheduler.api.ApiDeviceBinder;
 import dev.kaptan.scheduler.api.ApiEvictor;
@@ -22,10 +26,11 @@ import dev.kaptan.scheduler.api.InformerHandlerRegistrar;
 import dev.kaptan.scheduler.api.ResourceClaimWriter;
 import dev.kaptan.scheduler.api.TracedBinder;
 import dev.kaptan.scheduler.config.ExtenderSettings;
+import dev.kaptan.scheduler.config.ProfilePlugins;
 import dev.kaptan.scheduler.device.InformerDeviceLookup;
 import dev.kaptan.scheduler.framework.DefaultSelectorLookup;
+import dev.kaptan.scheduler.framework.GuardedPlugin;
 import dev.kaptan.scheduler.loop.ApiExecutor;
-import dev.kaptan.scheduler.loop.Binder;
 import dev.kaptan.scheduler.loop.Scheduler;
 import dev.kaptan.scheduler.loop.SchedulerApiWriters;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
@@ -74,6 +79,7 @@ public final class SchedulerProcess implements AutoCloseable {
      * responsible for closing the client, the informers and the event recorder.
      *
      * @param election null to run without leader election
+     * @throws IllegalArgumentException if an added plugin has the name of a built-in one
      */
     public SchedulerProcess(
             SchedulerSettings settings,
@@ -110,6 +116,16 @@ public final class SchedulerProcess implements AutoCloseable {
                 config.listsDefaultSpreads()
                         ? new InformerDefaultSelectorLookup(informers)
                         : DefaultSelectorLookup.NONE;
+        var pods = informers.of(Pod.class).store();
+        var added =
+                settings
+                        .plugins()
+                        .ofType(SchedulerPlugin.class, ProfilePlugins.builtInNames())
+                        .stream()
+                        .map(each ->
+                                new GuardedPlugin(
+                                        each, client, pods, informers.of(Node.class).store()))
+                        .toList();
         var profiles =
                 new ProfileFactory(
                                 volumes,
@@ -118,7 +134,7 @@ public final class SchedulerProcess implements AutoCloseable {
                                 new InformerDisruptionBudgetLookup(informers),
                                 siblings,
                                 extenders)
-                        .of(config);
+                        .of(config, added);
         return new Scheduler(
                 profiles,
                 Backoff.exponential(config.initialBackoff(), config.maxBackoff()),
@@ -126,7 +142,8 @@ public final class SchedulerProcess implements AutoCloseable {
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),
                         new ApiSchedulingReporter(client, events, clock),
-                        new ApiVolumeBinder(client, volumes, this::node, clock),
+                        new ApiVolumeBinder(
+                                client, volumes, this::node, pod -> exists(pods, pod), clock),
                         new ApiDeviceBinder(new ResourceClaimWriter(client), devices, this::node)),
                 new ApiExecutor(bindings, settings.parallelBindings()),
                 new SchedulerMetrics(meters, clock, profiles.keySet().toArray(String[]::new)),
@@ -141,11 +158,14 @@ public final class SchedulerProcess implements AutoCloseable {
                 .toList();
     }
 
-    private Binder binder(KubernetesClient client, List<HttpExtender> extenders) {
+    private BindPlugin binder(KubernetesClient client, List<HttpExtender> extenders) {
         var api = new ApiBinder(client);
-        return extenders.isEmpty()
-                ? api
-                : new ExtenderBinder(extenders, informers.of(Pod.class).store(), api);
+        return extenders.isEmpty() ? api : new ExtenderBinder(extenders, api);
+    }
+
+    private static boolean exists(Lister<Pod> pods, PodInfo pod) {
+        var current = pods.get(pod.namespace(), pod.name());
+        return current != null && pod.uid().equals(current.getMetadata().getUid());
     }
 
     private @Nullable NodeDescription node(String name) {

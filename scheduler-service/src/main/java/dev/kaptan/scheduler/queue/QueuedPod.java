@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.queue;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,7 +14,7 @@ import java.util.Comparator;
  * @param sequence a counter that orders Pods queued at the same instant
  */
 public record QueuedPod(
-        PodInfo pod, int attempts, Instant firstQueuedAt, Instant queuedAt, long sequence) {
+        CachedPod pod, int attempts, Instant firstQueuedAt, Instant queuedAt, long sequence) {
 
     /** Orders by priority, then by time in the queue. */
     static final Comparator<QueuedPod> BY_PRIORITY =
@@ -22,7 +22,7 @@ public record QueuedPod(
                     .reversed()
                     .thenComparingLong(QueuedPod::sequence);
 
-    QueuedPod withPod(PodInfo newer) {
+    QueuedPod withPod(CachedPod newer) {
         return new QueuedPod(newer, attempts, firstQueuedAt, queuedAt, sequence);
     }
 

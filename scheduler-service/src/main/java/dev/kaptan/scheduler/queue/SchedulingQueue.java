@@ -1,8 +1,8 @@
 package dev.kaptan.scheduler.queue;
 
 import dev.kaptan.helpers.time.Backoff;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ public final class SchedulingQueue {
     }
 
     /** Adds a Pod or updates a queued one. */
-    public void put(PodInfo pod) {
+    public void put(CachedPod pod) {
         String uid = pod.uid();
         @Nullable InFlightPod inFlightPod = inFlight.get(uid);
         @Nullable QueuedPod readyOne = ready.get(uid);
@@ -68,7 +68,7 @@ public final class SchedulingQueue {
         }
     }
 
-    private void enqueue(PodInfo pod, @Nullable QueuedPod wasGated) {
+    private void enqueue(CachedPod pod, @Nullable QueuedPod wasGated) {
         Instant now = clock.instant();
         QueuedPod queued =
                 wasGated == null
@@ -81,7 +81,7 @@ public final class SchedulingQueue {
         }
     }
 
-    private void refreshReady(QueuedPod known, PodInfo newer) {
+    private void refreshReady(QueuedPod known, CachedPod newer) {
         TreeSet<QueuedPod> place = active.contains(known) ? active : backingOff;
         place.remove(known);
         QueuedPod refreshed = known.withPod(newer);
@@ -90,7 +90,7 @@ public final class SchedulingQueue {
     }
 
     /** Updates an unschedulable Pod, and requeues it if its requirements changed. */
-    private void refreshUnschedulable(QueuedPod known, PodInfo newer) {
+    private void refreshUnschedulable(QueuedPod known, CachedPod newer) {
         if (known.pod().hasSameRequirements(newer)) {
             unschedulable.refresh(newer.uid(), known.withPod(newer));
         } else {
@@ -234,7 +234,7 @@ public final class SchedulingQueue {
             this(pod, since, false);
         }
 
-        InFlightPod withPod(PodInfo newer) {
+        InFlightPod withPod(CachedPod newer) {
             boolean changes = changed || !pod.pod().hasSameRequirements(newer);
             return new InFlightPod(pod.withPod(newer), since, changes);
         }

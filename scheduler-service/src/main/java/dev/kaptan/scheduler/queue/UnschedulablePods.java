@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.queue;
 
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,9 +6,9 @@ import dev.kaptan.client.resource.PodRequests;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Toleration;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
@@ -39,10 +39,10 @@ public final class PodReader {
      *
      * @throws IllegalArgumentException if a field is invalid; the message names the field and value
      */
-    public static PodInfo read(Pod pod) {
+    public static CachedPod read(Pod pod) {
         var meta = pod.getMetadata();
         PodSpec spec = pod.getSpec();
-        return new PodInfo(
+        return new CachedPod(
                 new PodId(meta.getNamespace(), meta.getName(), meta.getUid()),
                 meta.getLabels() == null ? Map.of() : meta.getLabels(),
                 controllerOf(pod),

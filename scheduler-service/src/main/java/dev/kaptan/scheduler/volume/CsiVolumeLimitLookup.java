@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.volume;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +12,7 @@ public interface CsiVolumeLimitLookup {
     CsiVolumeLimitLookup NONE =
             new CsiVolumeLimitLookup() {
                 @Override
-                public Set<CsiVolumeId> volumesOf(PodInfo pod) {
+                public Set<CsiVolumeId> volumesOf(CachedPod pod) {
                     return Set.of();
                 }
 
@@ -28,7 +28,7 @@ public interface CsiVolumeLimitLookup {
             };
 
     /** Returns the CSI volumes of a Pod's claims, including those not yet provisioned. */
-    Set<CsiVolumeId> volumesOf(PodInfo pod);
+    Set<CsiVolumeId> volumesOf(CachedPod pod);
 
     /** Returns the volumes attached to a Node, including those that no Pod uses any more. */
     Set<CsiVolumeId> attachedTo(String node);

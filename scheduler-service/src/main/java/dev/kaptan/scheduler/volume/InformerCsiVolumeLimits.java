@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.StorageClasses;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -46,10 +46,10 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimitLookup {
     }
 
     @Override
-    public Set<CsiVolumeId> volumesOf(PodInfo pod) {
+    public Set<CsiVolumeId> volumesOf(CachedPod pod) {
         var found = new HashSet<CsiVolumeId>();
         for (var use : pod.rules().claims()) {
-            var claim = claims.get(pod.name().namespace(), use.name());
+            var claim = claims.get(pod.id().namespace(), use.name());
             var volume = claim == null ? null : volume(claim);
             if (volume != null) {
                 found.add(volume);

@@ -6,8 +6,8 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.StorageAnnotations;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.volume.VolumeCandidateIndex;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 import dev.kaptan.scheduler.reader.NodeSelectors;
 
@@ -40,12 +40,12 @@ public final class InformerVolumeLookup implements VolumeLookup {
     }
 
     @Override
-    public VolumeRequirements of(PodInfo pod) {
+    public VolumeRequirements of(CachedPod pod) {
         var reachedFrom = new ArrayList<List<ParsedNodeSelectorTerm>>();
         var zones = new ArrayList<VolumeZone>();
         var delayed = new ArrayList<DelayedBindingClaim>();
         for (var use : pod.rules().claims()) {
-            var claim = claims.get(pod.name().namespace(), use.name());
+            var claim = claims.get(pod.id().namespace(), use.name());
             @Nullable String rejection = rejection(pod, use, claim);
             if (claim == null || rejection != null) {
                 return VolumeRequirements.rejected(String.valueOf(rejection));
@@ -75,11 +75,11 @@ public final class InformerVolumeLookup implements VolumeLookup {
     }
 
     @Override
-    public Set<String> exclusiveClaims(PodInfo pod) {
+    public Set<String> exclusiveClaims(CachedPod pod) {
         return pod.rules().claims().stream()
                 .map(VolumeClaimReference::name)
                 .filter(name -> {
-                    var claim = claims.get(pod.name().namespace(), name);
+                    var claim = claims.get(pod.id().namespace(), name);
                     return claim != null
                             && claim.getSpec().getAccessModes().contains("ReadWriteOncePod");
                 })
@@ -87,7 +87,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
     }
 
     private static @Nullable String rejection(
-            PodInfo pod, VolumeClaimReference use, @Nullable PersistentVolumeClaim claim) {
+            CachedPod pod, VolumeClaimReference use, @Nullable PersistentVolumeClaim claim) {
         if (claim == null) {
             return use.ephemeral()
                     ? "waiting for ephemeral volume controller to create the persistentvolumeclaim \"%s\""
@@ -105,7 +105,7 @@ public final class InformerVolumeLookup implements VolumeLookup {
                 && claim.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> pod.uid().equals(owner.getUid()))) {
             return "PVC %s/%s was not created for pod %s (pod is not owner)"
-                    .formatted(pod.name().namespace(), use.name(), pod.name());
+                    .formatted(pod.id().namespace(), use.name(), pod.id());
         }
         return null;
     }

@@ -1,6 +1,6 @@
 package dev.kaptan.scheduler.volume;
 
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import java.util.Set;
 
@@ -12,10 +12,10 @@ public interface VolumeLookup {
     VolumeLookup NONE = pod -> VolumeRequirements.NONE;
 
     /** Returns the volume requirements of a Pod that has claims. */
-    VolumeRequirements of(PodInfo pod);
+    VolumeRequirements of(CachedPod pod);
 
     /** Returns the names of the Pod's {@code ReadWriteOncePod} claims. */
-    default Set<String> exclusiveClaims(PodInfo pod) {
+    default Set<String> exclusiveClaims(CachedPod pod) {
         return Set.of();
     }
 }

@@ -3,7 +3,7 @@ package dev.kaptan.scheduler.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.scheduler.loop.Binder;
+import dev.kaptan.scheduler.loop.UnknownOutcomeException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,13 +23,13 @@ class ApiBinderTest {
         assertThatThrownBy(() -> binder.bind(pod.deletedPodWithSameName(), "n1"))
                 .isInstanceOf(ApiRequestException.class);
         assertThat(pod.current().getSpec().getNodeName()).isNull();
-        binder.bind(pod.info().name(), "n1");
+        binder.bind(pod.info(), "n1");
         assertThat(pod.current().getSpec().getNodeName()).isEqualTo("n1");
     }
 
     @Test
     void propagatesTheReasonForARejection() {
-        var name = pod.info().name();
+        var name = pod.info();
         binder.bind(name, "n2");
         assertThatThrownBy(() -> binder.bind(name, "n1"))
                 .isInstanceOf(ApiRequestException.class)
@@ -38,7 +38,7 @@ class ApiBinderTest {
 
     @Test
     void succeedsIfThePodWasBoundDespiteAnError() {
-        var name = pod.info().name();
+        var name = pod.info();
         binder.bind(name, "n1");
         long before = pod.server.requests();
         binder.bind(name, "n1");
@@ -48,11 +48,11 @@ class ApiBinderTest {
     /** A request that timed out may still be applied later. */
     @Test
     void distinguishesRejectionsFromMissingResponses() {
-        var name = pod.info().name();
+        var name = pod.info();
         for (int code : new int[] {408, 500, 504}) {
             pod.server.failNext("POST", "/binding", code);
             assertThatThrownBy(() -> binder.bind(name, "n1"))
-                    .isInstanceOf(Binder.UnknownOutcomeException.class);
+                    .isInstanceOf(UnknownOutcomeException.class);
         }
         pod.server.failNext("POST", "/binding", 403);
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);
@@ -60,14 +60,14 @@ class ApiBinderTest {
 
     @Test
     void aRecreatedPodOnThatNodeDoesNotCountAsBound() {
-        binder.bind(pod.info().name(), "n1");
+        binder.bind(pod.info(), "n1");
         assertThatThrownBy(() -> binder.bind(pod.deletedPodWithSameName(), "n1"))
                 .isInstanceOf(ApiRequestException.class);
     }
 
     @Test
     void doesNotFetchAPodThatWasDeleted() {
-        var name = pod.info().name();
+        var name = pod.info();
         pod.client.resource(pod.current()).withGracePeriod(0).delete();
         long before = pod.server.requests();
         assertThatThrownBy(() -> binder.bind(name, "n1")).isInstanceOf(ApiRequestException.class);

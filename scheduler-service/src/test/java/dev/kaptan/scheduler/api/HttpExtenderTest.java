@@ -10,7 +10,7 @@ import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.config.ExtenderSettings;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
-import dev.kaptan.scheduler.model.NodeInfo;
+import dev.kaptan.scheduler.model.CachedNode;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 class HttpExtenderTest {
-    private static final List<NodeInfo> NODES =
-            List.of(NodeInfo.empty(TestNodes.node("a")), NodeInfo.empty(TestNodes.node("b")));
+    private static final List<CachedNode> NODES =
+            List.of(CachedNode.empty(TestNodes.node("a")), CachedNode.empty(TestNodes.node("b")));
 
     private ScriptedServer server;
 
@@ -176,10 +176,10 @@ class HttpExtenderTest {
     @Test
     void bindsOrReportsTheError() {
         server.respond("POST /bind", 200, "{}");
-        assertThat(extender(url(), true, false).bind(TestPods.pod("x").name(), "a")).isTrue();
+        assertThat(extender(url(), true, false).bind(TestPods.pod("x").id(), "a")).isTrue();
         assertThat(server.requests.getFirst()).contains("\"Node\":\"a\"", "\"PodName\":\"x\"");
         server.respond("POST /bind", 200, "{\"Error\": \"taken\"}");
-        assertThatThrownBy(() -> extender(url(), true, false).bind(TestPods.pod("x").name(), "a"))
+        assertThatThrownBy(() -> extender(url(), true, false).bind(TestPods.pod("x").id(), "a"))
                 .isInstanceOf(ExtenderException.class)
                 .hasMessage("taken");
     }

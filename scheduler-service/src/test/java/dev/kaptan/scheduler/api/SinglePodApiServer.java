@@ -3,8 +3,8 @@ package dev.kaptan.scheduler.api;
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.reader.PodReader;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -47,13 +47,23 @@ final class SinglePodApiServer implements AutoCloseable {
     }
 
     /** Returns the current Pod in the scheduler's model. */
-    PodInfo info() {
+    CachedPod info() {
         return PodReader.read(current());
     }
 
     /** Returns the ID of a deleted Pod with the same name. */
-    PodId deletedPodWithSameName() {
-        return new PodId("default", "a", "gone");
+    CachedPod deletedPodWithSameName() {
+        var pod = info();
+        return new CachedPod(
+                new PodId("default", "a", "gone"),
+                pod.labels(),
+                null,
+                0,
+                true,
+                pod.schedulerName(),
+                pod.demand(),
+                pod.rules(),
+                pod.stage());
     }
 
     @Nullable PodCondition condition(String type) {

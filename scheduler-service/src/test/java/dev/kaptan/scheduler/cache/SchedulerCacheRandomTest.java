@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +24,7 @@ class SchedulerCacheRandomTest {
     private final SchedulerCache cluster = new SchedulerCache();
     private final Set<String> nodes = new TreeSet<>();
     private final Map<String, String> nodeOfPod = new HashMap<>();
-    private final Map<String, PodInfo> pods = new HashMap<>();
+    private final Map<String, CachedPod> pods = new HashMap<>();
     private SplittableRandom random;
 
     @ParameterizedTest(name = "seed {0}")
@@ -39,7 +39,7 @@ class SchedulerCacheRandomTest {
 
     private void step() {
         String node = "n" + random.nextInt(150);
-        PodInfo pod =
+        CachedPod pod =
                 TestPods.owner(
                         TestPods.withRequests(
                                 TestPods.pod("p" + random.nextInt(60)), 100, 1L << 20),
@@ -75,7 +75,7 @@ class SchedulerCacheRandomTest {
         }
     }
 
-    private void put(PodInfo pod, String node) {
+    private void put(CachedPod pod, String node) {
         nodeOfPod.put(pod.uid(), node);
         pods.put(pod.uid(), pod);
     }
@@ -95,7 +95,7 @@ class SchedulerCacheRandomTest {
         assertThat(seen).isEqualTo(nodes);
     }
 
-    private void assertAgrees(NodeInfo node) {
+    private void assertAgrees(CachedNode node) {
         long expected = nodeOfPod.values().stream().filter(node.name()::equals).count();
         assertThat(node.podCount()).isEqualTo((int) expected);
         assertThat(node.requested().cpuMillis()).isEqualTo(100 * expected);

@@ -3,12 +3,12 @@ package dev.kaptan.scheduler.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 class SchedulerCacheTest {
 
     private final SchedulerCache cluster = new SchedulerCache();
-    private final PodInfo pod = TestPods.withRequests(TestPods.pod("a"), 500, 1000);
+    private final CachedPod pod = TestPods.withRequests(TestPods.pod("a"), 500, 1000);
 
     @Test
     void anAssumedPodConsumesResourcesImmediately() {
@@ -158,7 +158,7 @@ class SchedulerCacheTest {
         return cluster.snapshotFor(pod);
     }
 
-    private NodeInfo node(String name) {
+    private CachedNode node(String name) {
         NodeTable nodes = snapshot().nodes();
         return IntStream.range(0, nodes.size())
                 .mapToObj(nodes::get)

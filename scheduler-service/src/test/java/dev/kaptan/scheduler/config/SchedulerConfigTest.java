@@ -9,13 +9,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 class SchedulerConfigTest {
     private static final String HEAD =
             "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, %s}";
 
     private static SchedulerConfig parse(String fields) {
-        return SchedulerConfig.parse(HEAD.formatted(fields));
+        return SchedulerConfig.parse(HEAD.formatted(fields), Set.of());
     }
 
     @Test
@@ -138,11 +139,12 @@ class SchedulerConfigTest {
         assertThatThrownBy(() ->
                         SchedulerConfig.parse(
                                 "{apiVersion: kubescheduler.config.k8s.io/v1beta3, kind:"
-                                        + " KubeSchedulerConfiguration}"))
+                                        + " KubeSchedulerConfiguration}",
+                                Set.of()))
                 .hasMessageStartingWith(
                         "no kind \"KubeSchedulerConfiguration\" is registered for version"
                                 + " \"kubescheduler.config.k8s.io/v1beta3\"");
-        assertThatThrownBy(() -> SchedulerConfig.parse("- a"))
+        assertThatThrownBy(() -> SchedulerConfig.parse("- a", Set.of()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -3,15 +3,20 @@ package dev.kaptan.scheduler.framework;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.PodInfo;
+import dev.kaptan.plugin.scheduler.Snapshot;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.Preemption.Outcome;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.DisruptionBudget;
 import dev.kaptan.scheduler.model.ParsedLabelSelector;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.api.Test;
@@ -37,7 +42,7 @@ class PreemptionTest {
         place("small", 100, 2, "n");
         place("tiny", 100, 1, "n");
         var evict = (Outcome.Candidate) plan(highPriorityPod(700));
-        assertThat(evict.victims()).extracting(PodInfo::uid).containsExactly("uid-big");
+        assertThat(evict.victims()).extracting(CachedPod::uid).containsExactly("uid-big");
     }
 
     @Test
@@ -94,7 +99,7 @@ class PreemptionTest {
 
     private List<String> victims(long cpu) {
         return ((Outcome.Candidate) plan(highPriorityPod(cpu)))
-                .victims().stream().map(PodInfo::uid).toList();
+                .victims().stream().map(CachedPod::uid).toList();
     }
 
     @Test
@@ -157,7 +162,7 @@ class PreemptionTest {
         }
 
         @Override
-        public NodePredicate prepare(PodInfo pod, ClusterSnapshot cluster) {
+        public NodePredicate preFilter(PodInfo pod, Snapshot cluster) {
             count.incrementAndGet();
             return node -> FilterResult.FEASIBLE;
         }
@@ -178,12 +183,12 @@ class PreemptionTest {
                 place("p" + i + "-" + j, 50 + random.nextInt(200), random.nextInt(12), "n" + i);
             }
         }
-        PodInfo vip = highPriorityPod(100 + random.nextInt(900));
+        CachedPod vip = highPriorityPod(100 + random.nextInt(900));
         if (place(vip) instanceof ScheduleResult.Unschedulable
                 && plan(vip) instanceof Outcome.Candidate evict) {
             evict.victims().forEach(victim -> cluster.podRemoved(victim.uid()));
             assertThat(place(vip)).isInstanceOf(ScheduleResult.Scheduled.class);
-            for (PodInfo victim : evict.victims()) {
+            for (CachedPod victim : evict.victims()) {
                 assertThat(victim.priority()).isLessThan(vip.priority());
                 cluster.podBound(victim);
                 assertThat(place(vip)).isInstanceOf(ScheduleResult.Unschedulable.class);
@@ -198,15 +203,15 @@ class PreemptionTest {
 
     private void place(String app, String name, long cpu, int priority, String node) {
         var labelled = TestPods.labels(TestPods.pod(name), Map.of("app", app));
-        PodInfo pod = TestPods.priority(TestPods.withRequests(labelled, cpu, 0), priority);
+        CachedPod pod = TestPods.priority(TestPods.withRequests(labelled, cpu, 0), priority);
         cluster.podBound(pod.boundTo(node));
     }
 
-    private static PodInfo highPriorityPod(long cpu) {
+    private static CachedPod highPriorityPod(long cpu) {
         return TestPods.priority(TestPods.withRequests(TestPods.pod("vip"), cpu, 0), 10);
     }
 
-    private Outcome plan(PodInfo pod) {
+    private Outcome plan(CachedPod pod) {
         ClusterSnapshot snapshot = cluster.snapshotFor(pod);
         Diagnosis diagnosis = ((ScheduleResult.Unschedulable) place(pod)).diagnosis();
         return new Preemption(
@@ -214,7 +219,7 @@ class PreemptionTest {
                 .plan(pod, snapshot, diagnosis);
     }
 
-    private ScheduleResult place(PodInfo pod) {
+    private ScheduleResult place(CachedPod pod) {
         var schedulingAlgorithm =
                 new SchedulingAlgorithm(
                         StandardPlugins.filters(),

@@ -7,8 +7,8 @@ import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.NodeTable;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class SchedulingAlgorithmRandomTest {
                         NodeSampling.ADAPTIVE,
                         random.split());
         for (int i = 0; i < nodes * 6; i++) {
-            PodInfo pod = randomPod(i, random);
+            CachedPod pod = randomPod(i, random);
             ClusterSnapshot snapshot = cluster.snapshotFor(pod);
             switch (schedulingAlgorithm.schedulePod(pod, snapshot)) {
                 case ScheduleResult.Scheduled place -> cluster.assume(pod, place.nodeName());
@@ -51,7 +51,7 @@ class SchedulingAlgorithmRandomTest {
                 .allMatch(SchedulingAlgorithmRandomTest::isNotOvercommitted);
     }
 
-    private static PodInfo randomPod(int number, SplittableRandom random) {
+    private static CachedPod randomPod(int number, SplittableRandom random) {
         long cpu = 100L * (1 + random.nextInt(10));
         long memory = (1L + random.nextInt(10)) << 27;
         return TestPods.owner(
@@ -59,16 +59,16 @@ class SchedulingAlgorithmRandomTest {
                 "o" + random.nextInt(5));
     }
 
-    private static Stream<NodeInfo> nodesOf(ClusterSnapshot snapshot) {
+    private static Stream<CachedNode> nodesOf(ClusterSnapshot snapshot) {
         NodeTable table = snapshot.nodes();
         return IntStream.range(0, table.size()).mapToObj(table::get);
     }
 
-    private static boolean fits(NodeInfo node, PodInfo pod) {
+    private static boolean fits(CachedNode node, CachedPod pod) {
         return isNotOvercommitted(node.with(pod));
     }
 
-    private static boolean isNotOvercommitted(NodeInfo node) {
+    private static boolean isNotOvercommitted(CachedNode node) {
         var total = node.description().allocatable();
         return node.requested().cpuMillis() <= total.cpuMillis()
                 && node.requested().memoryBytes() <= total.memoryBytes();

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.Taint;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class SchedulingAlgorithmTest {
     @Test
     void namesEveryInsufficientResource() {
         add(TestNodes.withAllocatable("a", new ComputeResourceAmounts(100, 1, 0, Map.of()), 0));
-        PodInfo pod = TestPods.withRequests(TestPods.pod("p"), 500, 500);
+        CachedPod pod = TestPods.withRequests(TestPods.pod("p"), 500, 500);
         assertThat(diagnose(pod).message())
                 .isEqualTo(
                         "0/1 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 Too"
@@ -78,7 +78,7 @@ class SchedulingAlgorithmTest {
             add(TestNodes.node("n" + i));
         }
         for (int i = 0; i < 10; i++) {
-            PodInfo pod =
+            CachedPod pod =
                     TestPods.owner(TestPods.withRequests(TestPods.pod("p" + i), 10, 1 << 20), "o");
             String node = place(pod).nodeName();
             cluster.assume(pod, node);
@@ -94,7 +94,7 @@ class SchedulingAlgorithmTest {
         }
         var parts = new HashSet<Integer>();
         for (int i = 0; i < 50; i++) {
-            PodInfo pod = TestPods.withRequests(TestPods.pod("p" + i), 10, 1 << 20);
+            CachedPod pod = TestPods.withRequests(TestPods.pod("p" + i), 10, 1 << 20);
             ScheduleResult.Scheduled place = place(pod);
             assertThat(place.evaluated()).isEqualTo(420);
             cluster.assume(pod, place.nodeName());
@@ -141,12 +141,12 @@ class SchedulingAlgorithmTest {
         cluster.putNode(node);
     }
 
-    private ScheduleResult.Scheduled place(PodInfo pod) {
+    private ScheduleResult.Scheduled place(CachedPod pod) {
         return (ScheduleResult.Scheduled)
                 schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod));
     }
 
-    private Diagnosis diagnose(PodInfo pod) {
+    private Diagnosis diagnose(CachedPod pod) {
         return ((ScheduleResult.Unschedulable)
                         schedulingAlgorithm.schedulePod(pod, cluster.snapshotFor(pod)))
                 .diagnosis();

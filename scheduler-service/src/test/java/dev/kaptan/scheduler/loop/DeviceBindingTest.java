@@ -3,14 +3,15 @@ package dev.kaptan.scheduler.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.device.PodResourceClaimEntry;
+import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
@@ -36,6 +37,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Device allocations are written before a Pod is bound. */
 class DeviceBindingTest {
 
+    private static final String FAILED = "failed plugin \"DynamicResources\" failed: ";
+
     private final BlockingQueue<String> reported = new LinkedBlockingQueue<>();
     private final AtomicInteger rejections = new AtomicInteger(1);
     private final AtomicInteger races = new AtomicInteger(1);
@@ -56,7 +59,7 @@ class DeviceBindingTest {
         return String.valueOf(reported.poll(1, TimeUnit.MINUTES));
     }
 
-    private static PodInfo pod() {
+    private static CachedPod pod() {
         var rules =
                 new SchedulingConstraints(
                         Map.of(),
@@ -74,7 +77,7 @@ class DeviceBindingTest {
     void releasesDevicesAndRetriesWhenABindingIsRejected() throws InterruptedException {
         scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
         scheduler.eventHandlers().podUpdated(pod());
-        assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
+        assertThat(next()).isEqualTo(FAILED + "taken");
         assertThat(List.of(next(), next(), next()))
                 .containsExactly("written", "given back", "failed binding rejected: no");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
@@ -83,10 +86,10 @@ class DeviceBindingTest {
     /** The Pod may already be running with its devices. */
     @Test
     void keepsDevicesWhenTheBindingResponseIsLost() throws InterruptedException {
-        rejection = new Binder.UnknownOutcomeException(rejection);
+        rejection = new UnknownOutcomeException(rejection);
         scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
         scheduler.eventHandlers().podUpdated(pod());
-        assertThat(next()).isEqualTo("failed devices were allocated elsewhere in the meantime");
+        assertThat(next()).isEqualTo(FAILED + "taken");
         assertThat(List.of(next(), next()))
                 .containsExactly("written", "failed binding rejected: no");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
@@ -103,7 +106,7 @@ class DeviceBindingTest {
                 };
         scheduler.eventHandlers().nodeUpdated(TestNodes.node("n"));
         scheduler.eventHandlers().podUpdated(pod());
-        assertThat(next()).isEqualTo("failed java.lang.StackOverflowError");
+        assertThat(next()).isEqualTo(FAILED + "java.lang.StackOverflowError");
         assertThat(List.of(next(), next())).containsExactly("written", "scheduled");
     }
 
@@ -133,10 +136,11 @@ class DeviceBindingTest {
                             if (rejections.getAndDecrement() > 0) {
                                 throw rejection;
                             }
+                            return true;
                         },
                         (victim, preemptor) -> {},
                         new RecordingReporter(reported),
-                        (pod, nodeName, desired) -> {},
+                        (pod, nodeName) -> null,
                         new FakeDeviceBinder()),
                 new ApiExecutor(executor, 4),
                 new SchedulerMetrics(
@@ -148,38 +152,36 @@ class DeviceBindingTest {
         @Override
         public @Nullable Reservation reserve(PodInfo pod, String nodeName) {
             onReserve.run();
-            return races.getAndDecrement() > 0
-                    ? null
-                    : new Reservation() {
-                        @Override
-                        public void write() {
-                            reported.add("written");
-                        }
+            if (races.getAndDecrement() > 0) {
+                throw new IllegalStateException("taken");
+            }
+            return new Reservation() {
+                @Override
+                public void preBind() {
+                    reported.add("written");
+                }
 
-                        @Override
-                        public void unreserve() {
-                            reported.add("given back");
-                        }
-                    };
+                @Override
+                public void unreserve() {
+                    reported.add("given back");
+                }
+            };
         }
-
-        @Override
-        public void releaseIdle(PodInfo pod) {}
     }
 
     private record RecordingReporter(BlockingQueue<String> reported) implements SchedulingReporter {
         @Override
-        public void scheduled(PodInfo pod, String nodeName) {
+        public void scheduled(CachedPod pod, String nodeName) {
             reported.add("scheduled");
         }
 
         @Override
-        public void unschedulable(PodInfo pod, String message, @Nullable String nominatedNode) {
+        public void unschedulable(CachedPod pod, String message, @Nullable String nominatedNode) {
             reported.add("unschedulable " + message);
         }
 
         @Override
-        public void failed(PodInfo pod, String message) {
+        public void failed(CachedPod pod, String message) {
             reported.add("failed " + message);
         }
     }

@@ -8,8 +8,8 @@ import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.plugins.StandardPlugins;
 
@@ -148,7 +148,7 @@ class SchedulerTest {
     @Test
     void reservesTheVictimsResourcesForThePreemptor() throws InterruptedException {
         eventHandlers.nodeUpdated(TestNodes.withCpuAndMemory("n", 1000, 1000));
-        PodInfo lesser = TestPods.withRequests(TestPods.pod("lesser"), 600, 0).boundTo("n");
+        CachedPod lesser = TestPods.withRequests(TestPods.pod("lesser"), 600, 0).boundTo("n");
         eventHandlers.podUpdated(lesser);
         eventHandlers.podUpdated(
                 TestPods.priority(TestPods.withRequests(TestPods.pod("vip"), 600, 0), 10));
@@ -216,10 +216,12 @@ class SchedulerTest {
                         DisruptionBudgetLookup.NONE,
                         new SplittableRandom(2)),
                 new SchedulerApiWriters(
-                        (pod, node) -> api.accept(pod, node),
+                        (pod, node) -> {
+                            api.accept(CachedPod.of(pod).id(), node);
+                            return true;
+                        },
                         (victim, preemptor) ->
-                                reported.add(
-                                        "evicted " + victim.name() + " for " + preemptor.name()),
+                                reported.add("evicted " + victim.id() + " for " + preemptor.id()),
                         new RecordingReporter(reported)),
                 new ApiExecutor(executor, 4),
                 new SchedulerMetrics(registry, InstantSource.system(), "default-scheduler"),
@@ -229,19 +231,19 @@ class SchedulerTest {
     private record RecordingReporter(BlockingQueue<String> reported) implements SchedulingReporter {
 
         @Override
-        public void scheduled(PodInfo pod, String nodeName) {
-            reported.add("scheduled " + pod.name() + " " + nodeName);
+        public void scheduled(CachedPod pod, String nodeName) {
+            reported.add("scheduled " + pod.id() + " " + nodeName);
         }
 
         @Override
-        public void unschedulable(PodInfo pod, String message, String nominatedNode) {
+        public void unschedulable(CachedPod pod, String message, String nominatedNode) {
             String nomination = nominatedNode == null ? "" : " nominated " + nominatedNode;
-            reported.add("unschedulable " + pod.name() + " " + message + nomination);
+            reported.add("unschedulable " + pod.id() + " " + message + nomination);
         }
 
         @Override
-        public void failed(PodInfo pod, String message) {
-            reported.add("failed " + pod.name() + " " + message);
+        public void failed(CachedPod pod, String message) {
+            reported.add("failed " + pod.id() + " " + message);
         }
     }
 }

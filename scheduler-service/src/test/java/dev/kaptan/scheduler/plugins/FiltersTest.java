@@ -6,19 +6,19 @@ import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.helpers.selector.Taint;
 import dev.kaptan.helpers.selector.Toleration;
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.HostPort;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.NodeDescription.Readiness;
-import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 
@@ -30,14 +30,14 @@ import java.util.Set;
 
 class FiltersTest {
 
-    private final PodInfo pod = TestPods.pod("p");
+    private final CachedPod pod = TestPods.pod("p");
 
     @Test
     void aCordonedNodeAcceptsOnlyPodsThatTolerateIt() {
         var filter = new NodeUnschedulable();
         assertThat(reasons(filter, pod, TestNodes.cordoned("n")))
                 .containsExactly("node(s) were unschedulable");
-        PodInfo daemon = tolerating("node.kubernetes.io/unschedulable");
+        CachedPod daemon = tolerating("node.kubernetes.io/unschedulable");
         assertThat(reasons(filter, daemon, TestNodes.cordoned("n"))).isEmpty();
     }
 
@@ -49,7 +49,7 @@ class FiltersTest {
         assertThat(reasons(filter, pod, TestNodes.withReadiness("n", Readiness.UNKNOWN)))
                 .containsExactly(
                         "node(s) had untolerated taint {node.kubernetes.io/unreachable: }");
-        PodInfo tolerant = tolerating("node.kubernetes.io/not-ready");
+        CachedPod tolerant = tolerating("node.kubernetes.io/not-ready");
         assertThat(reasons(filter, tolerant, TestNodes.withReadiness("n", Readiness.NOT_READY)))
                 .isEmpty();
         assertThat(reasons(filter, pod, TestNodes.node("n"))).isEmpty();
@@ -69,19 +69,19 @@ class FiltersTest {
     @Test
     void theNodeSelectorRequiresEveryLabel() {
         var filter = new NodeAffinity();
-        PodInfo picky = selecting(Map.of("disk", "ssd", "zone", "east"));
+        CachedPod picky = selecting(Map.of("disk", "ssd", "zone", "east"));
         NodeDescription half = TestNodes.labelled("n", Map.of("disk", "ssd"));
         NodeDescription both = TestNodes.labelled("n", Map.of("disk", "ssd", "zone", "east"));
         assertThat(reasons(filter, picky, half))
                 .containsExactly("node(s) didn't match Pod's node affinity/selector");
         assertThat(reasons(filter, picky, both)).isEmpty();
-        assertThat(filter.prepare(pod, ClusterSnapshot.EMPTY)).isNull();
+        assertThat(filter.preFilter(pod, ClusterSnapshot.EMPTY)).isNull();
     }
 
     @Test
     void oneOfTheRequiredTermsIsEnough() {
         var filter = new NodeAffinity();
-        PodInfo picky = requiring(term("disk", "ssd"), term("disk", "nvme"));
+        CachedPod picky = requiring(term("disk", "ssd"), term("disk", "nvme"));
         assertThat(reasons(filter, picky, TestNodes.labelled("n", Map.of("disk", "nvme"))))
                 .isEmpty();
         assertThat(reasons(filter, picky, TestNodes.node("n"))).hasSize(1);
@@ -91,8 +91,8 @@ class FiltersTest {
     @Test
     void aHostPortIsTakenByOnePodPerAddress() {
         var filter = new NodePorts();
-        NodeInfo node =
-                NodeInfo.empty(TestNodes.node("n"))
+        CachedNode node =
+                CachedNode.empty(TestNodes.node("n"))
                         .with(ports(TestPods.pod("a"), new HostPort("TCP", "10.0.0.1", 80)))
                         .with(ports(TestPods.pod("b"), new HostPort("UDP", "", 53)));
         assertThat(reasons(filter, ports(pod, new HostPort("", "", 80)), node))
@@ -102,15 +102,15 @@ class FiltersTest {
         assertThat(reasons(filter, ports(pod, new HostPort("TCP", "", 53)), node)).isEmpty();
         assertThat(reasons(filter, ports(pod, new HostPort("UDP", "10.0.0.9", 53)), node))
                 .hasSize(1);
-        NodeInfo freed = node.without("uid-a");
+        CachedNode freed = node.without("uid-a");
         assertThat(reasons(filter, ports(pod, new HostPort("", "", 80)), freed)).isEmpty();
     }
 
     @Test
     void countsTheRequestsOfExistingPods() {
         var filter = new NodeResourcesFit();
-        NodeInfo node =
-                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+        CachedNode node =
+                CachedNode.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
                         .with(TestPods.withRequests(TestPods.pod("a"), 600, 100));
         assertThat(reasons(filter, TestPods.withRequests(pod, 400, 900), node)).isEmpty();
         assertThat(reasons(filter, TestPods.withRequests(pod, 401, 900), node))
@@ -123,7 +123,7 @@ class FiltersTest {
     void extendedResourcesAreNamed() {
         var filter = new NodeResourcesFit();
         var capacity = new ComputeResourceAmounts(1000, 1000, 50, Map.of("example.com/gpu", 1L));
-        NodeInfo node = NodeInfo.empty(TestNodes.withAllocatable("n", capacity, 10));
+        CachedNode node = CachedNode.empty(TestNodes.withAllocatable("n", capacity, 10));
         assertThat(reasons(filter, requesting(0, Map.of("example.com/gpu", 1L)), node)).isEmpty();
         assertThat(reasons(filter, requesting(51, Map.of("example.com/gpu", 2L)), node))
                 .containsExactly("Insufficient ephemeral-storage", "Insufficient example.com/gpu");
@@ -132,16 +132,16 @@ class FiltersTest {
     @Test
     void aPodWithoutRequestsFitsOnAFullNode() {
         var filter = new NodeResourcesFit();
-        NodeInfo full =
-                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 100, 100))
+        CachedNode full =
+                CachedNode.empty(TestNodes.withCpuAndMemory("n", 100, 100))
                         .with(TestPods.withRequests(TestPods.pod("a"), 500, 500));
         assertThat(reasons(filter, pod, full)).isEmpty();
     }
 
     @Test
     void reportsWhetherPreemptionWouldHelp() {
-        NodeInfo full =
-                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+        CachedNode full =
+                CachedNode.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
                         .with(TestPods.withRequests(TestPods.pod("a"), 1000, 0));
         var fits =
                 (FilterResult.Rejected)
@@ -153,18 +153,18 @@ class FiltersTest {
         assertThat(never.preemptionMayHelp()).isFalse();
     }
 
-    private static List<String> reasons(FilterPlugin filter, PodInfo pod, NodeDescription node) {
-        return reasons(filter, pod, NodeInfo.empty(node));
+    private static List<String> reasons(FilterPlugin filter, CachedPod pod, NodeDescription node) {
+        return reasons(filter, pod, CachedNode.empty(node));
     }
 
-    private static List<String> reasons(FilterPlugin filter, PodInfo pod, NodeInfo node) {
-        NodePredicate check = filter.prepare(pod, ClusterSnapshot.EMPTY);
-        return check != null && check.check(node) instanceof FilterResult.Rejected rejected
+    private static List<String> reasons(FilterPlugin filter, CachedPod pod, CachedNode node) {
+        NodePredicate check = filter.preFilter(pod, ClusterSnapshot.EMPTY);
+        return check != null && check.filter(node) instanceof FilterResult.Rejected rejected
                 ? rejected.reasons()
                 : List.of();
     }
 
-    private PodInfo tolerating(String key) {
+    private CachedPod tolerating(String key) {
         var toleration = new Toleration(key, Toleration.Operator.EXISTS, "", "");
         return TestPods.rules(
                 pod,
@@ -172,14 +172,14 @@ class FiltersTest {
                         Map.of(), null, List.of(), List.of(toleration), PodAffinityTerms.NONE));
     }
 
-    private PodInfo selecting(Map<String, String> selector) {
+    private CachedPod selecting(Map<String, String> selector) {
         return TestPods.rules(
                 pod,
                 new SchedulingConstraints(
                         selector, null, List.of(), List.of(), PodAffinityTerms.NONE));
     }
 
-    private PodInfo requiring(ParsedNodeSelectorTerm... terms) {
+    private CachedPod requiring(ParsedNodeSelectorTerm... terms) {
         return TestPods.rules(
                 pod,
                 new SchedulingConstraints(
@@ -192,14 +192,14 @@ class FiltersTest {
         return new ParsedNodeSelectorTerm(List.of(requirement), List.of());
     }
 
-    private static PodInfo ports(PodInfo pod, HostPort... ports) {
+    private static CachedPod ports(CachedPod pod, HostPort... ports) {
         return TestPods.demand(
                 pod,
                 new PodResourceDemand(
                         ComputeResourceAmounts.NONE, 0, 0, List.of(ports), List.of()));
     }
 
-    private PodInfo requesting(long ephemeral, Map<String, Long> extended) {
+    private CachedPod requesting(long ephemeral, Map<String, Long> extended) {
         var requests = new ComputeResourceAmounts(0, 0, ephemeral, extended);
         return TestPods.demand(pod, new PodResourceDemand(requests, 0, 0, List.of(), List.of()));
     }

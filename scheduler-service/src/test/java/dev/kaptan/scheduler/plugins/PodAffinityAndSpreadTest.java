@@ -2,15 +2,15 @@ package dev.kaptan.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.scheduler.FilterPlugin;
+import dev.kaptan.plugin.scheduler.FilterResult;
+import dev.kaptan.plugin.scheduler.NodePredicate;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.framework.FilterPlugin;
-import dev.kaptan.scheduler.framework.FilterResult;
-import dev.kaptan.scheduler.framework.NodePredicate;
-import dev.kaptan.scheduler.framework.ScorePlugin;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.reader.PodReader;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -59,13 +59,13 @@ class PodAffinityAndSpreadTest {
     void ignoresPodsOfOtherNamespacesUnlessSelected() {
         cluster.putNamespace("data", Map.of("team", "blue"));
         cluster.podBound(pod("data", "db", "db", "").boundTo("a1"));
-        PodInfo own = pod("default", "p", "web", NEAR_DB);
+        CachedPod own = pod("default", "p", "web", NEAR_DB);
         assertThat(rejections(new InterPodAffinity(), own)).hasSize(3);
         String selecting =
                 NEAR_DB.replace(
                         "{topologyKey",
                         "{namespaceSelector: {matchLabels: {team: blue}}, topologyKey");
-        PodInfo selected = pod("default", "p", "web", selecting);
+        CachedPod selected = pod("default", "p", "web", selecting);
         assertThat(rejections(new InterPodAffinity(), selected)).containsOnlyKeys("b1");
     }
 
@@ -137,7 +137,7 @@ class PodAffinityAndSpreadTest {
     @Test
     void softSpreadPrefersTheDomainWithFewerPods() {
         cluster.podBound(pod("default", "w1", "web", "").boundTo("a1"));
-        PodInfo soft = spread("zone", "ScheduleAnyway");
+        CachedPod soft = spread("zone", "ScheduleAnyway");
         assertThat(rejections(new PodTopologySpread(), soft)).isEmpty();
         Map<String, Long> scores = scores(new PodTopologySpreadScore(), soft);
         assertThat(scores.get("b1")).isEqualTo(100);
@@ -166,23 +166,23 @@ class PodAffinityAndSpreadTest {
                 .isEqualTo(Map.of("a1", 100L, "a2", 0L, "b1", 0L));
     }
 
-    private Map<String, String> rejections(FilterPlugin filter, PodInfo pod) {
+    private Map<String, String> rejections(FilterPlugin filter, CachedPod pod) {
         ClusterSnapshot snapshot = cluster.snapshotFor(pod);
-        NodePredicate check = filter.prepare(pod, snapshot);
+        NodePredicate check = filter.preFilter(pod, snapshot);
         var rejections = new TreeMap<String, String>();
-        for (NodeInfo node : nodes(snapshot)) {
-            if (check != null && check.check(node) instanceof FilterResult.Rejected rejected) {
+        for (CachedNode node : nodes(snapshot)) {
+            if (check != null && check.filter(node) instanceof FilterResult.Rejected rejected) {
                 rejections.put(node.name(), rejected.reasons().getFirst());
             }
         }
         return rejections;
     }
 
-    private Map<String, Long> scores(ScorePlugin score, PodInfo pod) {
+    private Map<String, Long> scores(ScorePlugin score, CachedPod pod) {
         ClusterSnapshot snapshot = cluster.snapshotFor(pod);
         assertThat(score.appliesTo(pod, snapshot)).isTrue();
-        List<NodeInfo> nodes = nodes(snapshot);
-        long[] rated = score.scoreNodes(pod, nodes, snapshot);
+        List<CachedNode> nodes = nodes(snapshot);
+        long[] rated = score.score(pod, nodes, snapshot);
         var scores = new TreeMap<String, Long>();
         for (int i = 0; i < rated.length; i++) {
             scores.put(nodes.get(i).name(), rated[i]);
@@ -190,11 +190,11 @@ class PodAffinityAndSpreadTest {
         return scores;
     }
 
-    private static List<NodeInfo> nodes(ClusterSnapshot snapshot) {
+    private static List<CachedNode> nodes(ClusterSnapshot snapshot) {
         return IntStream.range(0, snapshot.nodes().size()).mapToObj(snapshot.nodes()::get).toList();
     }
 
-    private static PodInfo spread(String key, String whenUnsatisfiable) {
+    private static CachedPod spread(String key, String whenUnsatisfiable) {
         String spec =
                 """
                 topologySpreadConstraints:
@@ -207,12 +207,12 @@ class PodAffinityAndSpreadTest {
         return read("default", "p", "web", spec);
     }
 
-    private static PodInfo pod(String namespace, String name, String app, String affinity) {
+    private static CachedPod pod(String namespace, String name, String app, String affinity) {
         String spec = affinity.isEmpty() ? "" : "affinity:\n" + affinity.indent(2);
         return read(namespace, name, app, spec);
     }
 
-    private static PodInfo read(String namespace, String name, String app, String spec) {
+    private static CachedPod read(String namespace, String name, String app, String spec) {
         String yaml =
                 """
                 apiVersion: v1

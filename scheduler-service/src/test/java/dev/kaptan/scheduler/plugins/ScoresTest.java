@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
 import dev.kaptan.helpers.selector.Taint;
+import dev.kaptan.plugin.scheduler.ScorePlugin;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
-import dev.kaptan.scheduler.framework.ScorePlugin;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
-import dev.kaptan.scheduler.model.NodeInfo;
 import dev.kaptan.scheduler.model.ParsedNodeSelectorTerm;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 
@@ -28,21 +28,21 @@ class ScoresTest {
 
     private static final long MIB = 1L << 20;
 
-    private final PodInfo pod = TestPods.pod("p");
+    private final CachedPod pod = TestPods.pod("p");
 
     @Test
     void leastAllocatedIsTheMeanFreeFraction() {
-        NodeInfo node =
-                NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
+        CachedNode node =
+                CachedNode.empty(TestNodes.withCpuAndMemory("n", 1000, 1000))
                         .with(TestPods.withRequests(TestPods.pod("a"), 200, 600));
-        PodInfo asking = TestPods.withRequests(pod, 300, 200);
+        CachedPod asking = TestPods.withRequests(pod, 300, 200);
         assertThat(rate(new LeastAllocated(), asking, node)).containsExactly((50 + 20) / 2);
     }
 
     @Test
     void balanceIsHighestAtEqualCpuAndMemoryUtilization() {
         var score = new BalancedAllocation();
-        NodeInfo node = NodeInfo.empty(TestNodes.withCpuAndMemory("n", 1000, 1000));
+        CachedNode node = CachedNode.empty(TestNodes.withCpuAndMemory("n", 1000, 1000));
         assertThat(rate(score, TestPods.withRequests(pod, 500, 500), node)).containsExactly(100);
         assertThat(rate(score, TestPods.withRequests(pod, 500, 100), node)).containsExactly(80);
         assertThat(score.appliesTo(pod, ClusterSnapshot.EMPTY)).isFalse();
@@ -65,7 +65,7 @@ class ScoresTest {
 
     @Test
     void preferredTermsAddUpTheirWeights() {
-        PodInfo picky =
+        CachedPod picky =
                 TestPods.rules(
                         pod,
                         new SchedulingConstraints(
@@ -89,7 +89,7 @@ class ScoresTest {
         var cluster = new SchedulerCache();
         cluster.putNode(TestNodes.withImages("a", Map.of("big:latest", 1000 * MIB)));
         cluster.putNode(TestNodes.withImages("b", Map.of("big:latest", 1000 * MIB)));
-        PodInfo wanting =
+        CachedPod wanting =
                 TestPods.demand(
                         pod,
                         new PodResourceDemand(
@@ -98,10 +98,9 @@ class ScoresTest {
         var score = new ImageLocality();
         assertThat(score.appliesTo(wanting, snapshot)).isTrue();
         assertThat(score.appliesTo(pod, snapshot)).isFalse();
-        NodeInfo has = snapshot.nodes().get(0);
-        NodeInfo hasNot = empty(TestNodes.node("c"));
-        assertThat(score.scoreNodes(wanting, List.of(has, hasNot), snapshot))
-                .containsExactly(100, 0);
+        CachedNode has = snapshot.nodes().get(0);
+        CachedNode hasNot = empty(TestNodes.node("c"));
+        assertThat(score.score(wanting, List.of(has, hasNot), snapshot)).containsExactly(100, 0);
     }
 
     @Test
@@ -111,11 +110,11 @@ class ScoresTest {
         cluster.putNode(zoned("b", "east"));
         cluster.putNode(zoned("c", "west"));
         cluster.assume(TestPods.owner(TestPods.pod("x"), "o"), "a");
-        PodInfo next = TestPods.owner(pod, "o");
+        CachedPod next = TestPods.owner(pod, "o");
         ClusterSnapshot snapshot = cluster.snapshotFor(next);
-        List<NodeInfo> nodes =
+        List<CachedNode> nodes =
                 List.of(find(snapshot, "a"), find(snapshot, "b"), find(snapshot, "c"));
-        long[] scores = new DefaultTopologySpreadScore().scoreNodes(next, nodes, snapshot);
+        long[] scores = new DefaultTopologySpreadScore().score(next, nodes, snapshot);
         assertThat(scores[2]).isGreaterThan(scores[1]);
         assertThat(scores[1]).isGreaterThan(scores[0]);
         assertThat(scores[2]).isEqualTo(100);
@@ -129,19 +128,19 @@ class ScoresTest {
                 .containsExactly(100, 100);
     }
 
-    private static long[] rate(ScorePlugin score, PodInfo pod, NodeInfo... nodes) {
-        return score.scoreNodes(pod, List.of(nodes), ClusterSnapshot.EMPTY);
+    private static long[] rate(ScorePlugin score, CachedPod pod, CachedNode... nodes) {
+        return score.score(pod, List.of(nodes), ClusterSnapshot.EMPTY);
     }
 
-    private static NodeInfo empty(NodeDescription node) {
-        return NodeInfo.empty(node);
+    private static CachedNode empty(NodeDescription node) {
+        return CachedNode.empty(node);
     }
 
     private static NodeDescription zoned(String name, String zone) {
         return TestNodes.labelled(name, Map.of("topology.kubernetes.io/zone", zone));
     }
 
-    private static NodeInfo find(ClusterSnapshot snapshot, String name) {
+    private static CachedNode find(ClusterSnapshot snapshot, String name) {
         for (int i = 0; i < snapshot.nodes().size(); i++) {
             if (snapshot.nodes().get(i).name().equals(name)) {
                 return snapshot.nodes().get(i);

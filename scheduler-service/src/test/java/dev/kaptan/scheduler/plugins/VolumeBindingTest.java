@@ -3,15 +3,15 @@ package dev.kaptan.scheduler.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.client.volume.StorageAnnotations;
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingAlgorithm;
-import dev.kaptan.scheduler.model.ClusterEvent;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
 import dev.kaptan.scheduler.model.VolumeClaimReference;
 import dev.kaptan.scheduler.reader.NodeSelectors;
@@ -42,7 +42,7 @@ class VolumeBindingTest {
         cluster.putNode(TestNodes.labelled("b", Map.of("disk", "b")));
     }
 
-    private static PodInfo using(String pod) {
+    private static CachedPod using(String pod) {
         return TestPods.rules(
                 TestPods.pod(pod),
                 new SchedulingConstraints(
@@ -59,7 +59,7 @@ class VolumeBindingTest {
     }
 
     private ScheduleResult decide(VolumeLookup volumes) {
-        PodInfo pod = using("p");
+        CachedPod pod = using("p");
         return new SchedulingAlgorithm(
                         StandardPlugins.filters(volumes),
                         StandardPlugins.scores(),
@@ -187,12 +187,12 @@ class VolumeBindingTest {
         var exclusive =
                 new VolumeLookup() {
                     @Override
-                    public VolumeRequirements of(PodInfo pod) {
+                    public VolumeRequirements of(CachedPod pod) {
                         return new VolumeRequirements(null, List.of(), List.of(), List.of());
                     }
 
                     @Override
-                    public Set<String> exclusiveClaims(PodInfo pod) {
+                    public Set<String> exclusiveClaims(CachedPod pod) {
                         return Set.of("c");
                     }
                 };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.TestNodes;
 import dev.kaptan.scheduler.TestPods;
 import dev.kaptan.scheduler.cache.SchedulerCache;
@@ -15,8 +16,8 @@ import dev.kaptan.scheduler.framework.Preemption.Outcome.Candidate;
 import dev.kaptan.scheduler.framework.Preemption.Outcome.NoCandidate;
 import dev.kaptan.scheduler.framework.ScheduleResult;
 import dev.kaptan.scheduler.framework.SchedulingProfile;
-import dev.kaptan.scheduler.model.NodeInfo;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedNode;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.volume.CsiVolumeLimitLookup;
 import dev.kaptan.scheduler.volume.VolumeLookup;
@@ -68,13 +69,13 @@ class ProfileFactoryTest {
                         DisruptionBudgetLookup.NONE,
                         pod -> pod.owner() == null ? List.of() : List.of(WEB),
                         List.of(extenders))
-                .of(SchedulerConfig.read(file))
+                .of(SchedulerConfig.read(file, Plugins.NONE), List.of())
                 .values()
                 .iterator()
                 .next();
     }
 
-    private String place(SchedulingProfile profile, PodInfo pod) {
+    private String place(SchedulingProfile profile, CachedPod pod) {
         var complete = profile.defaults().apply(pod);
         return switch (profile.schedulingAlgorithm()
                 .schedulePod(complete, cluster.snapshotFor(pod))) {
@@ -83,7 +84,7 @@ class ProfileFactoryTest {
         };
     }
 
-    private static PodInfo small() {
+    private static CachedPod small() {
         return TestPods.withRequests(TestPods.pod("small"), 100, 100);
     }
 
@@ -153,19 +154,19 @@ class ProfileFactoryTest {
     /** Rejects one Node and prefers another. */
     private record FakeExtender(String rejected, String preferred) implements Extender {
         @Override
-        public boolean isInterested(PodInfo pod) {
-            return pod.name().name().equals("small");
+        public boolean isInterested(CachedPod pod) {
+            return pod.id().name().equals("small");
         }
 
         @Override
-        public Map<String, String> filter(PodInfo pod, List<NodeInfo> feasible) {
+        public Map<String, String> filter(CachedPod pod, List<CachedNode> feasible) {
             return feasible.stream().anyMatch(node -> node.name().equals(rejected))
                     ? Map.of(rejected, "no lamp")
                     : Map.of();
         }
 
         @Override
-        public long @Nullable [] prioritize(PodInfo pod, List<NodeInfo> feasible) {
+        public long @Nullable [] prioritize(CachedPod pod, List<CachedNode> feasible) {
             return feasible.stream()
                     .mapToLong(node -> node.name().equals(preferred) ? 1000 : 0)
                     .toArray();
@@ -173,7 +174,7 @@ class ProfileFactoryTest {
 
         @Override
         public List<Candidate> processPreemption(
-                PodInfo pod, List<Candidate> candidates, Map<String, NodeInfo> nodes) {
+                CachedPod pod, List<Candidate> candidates, Map<String, CachedNode> nodes) {
             return candidates.stream().filter(each -> !each.nodeName().equals(rejected)).toList();
         }
     }

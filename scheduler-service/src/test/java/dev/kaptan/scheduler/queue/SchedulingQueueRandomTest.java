@@ -2,10 +2,10 @@ package dev.kaptan.scheduler.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.ManualClock;
 import dev.kaptan.scheduler.TestPods;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,7 +55,7 @@ class SchedulingQueueRandomTest {
     }
 
     private void put() {
-        PodInfo pod =
+        CachedPod pod =
                 TestPods.priority(TestPods.pod("p" + random.nextInt(NAMES)), random.nextInt(3));
         boolean gate = random.nextInt(5) == 0 && !expected.contains(pod.uid());
         queue.put(gate ? TestPods.gated(pod, "g") : pod);

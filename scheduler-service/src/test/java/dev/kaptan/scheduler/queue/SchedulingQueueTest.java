@@ -2,10 +2,10 @@ package dev.kaptan.scheduler.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.plugin.scheduler.ClusterEvent;
 import dev.kaptan.scheduler.ManualClock;
 import dev.kaptan.scheduler.TestPods;
-import dev.kaptan.scheduler.model.ClusterEvent;
-import dev.kaptan.scheduler.model.PodInfo;
+import dev.kaptan.scheduler.model.CachedPod;
 
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class SchedulingQueueTest {
 
     @Test
     void anUnschedulablePodWaitsForAnEventThatMayHelp() {
-        PodInfo pod = parked("a");
+        CachedPod pod = parked("a");
         clock.advance(Duration.ofSeconds(20));
         queue.onEvent(ClusterEvent.NODE_LABELS_CHANGED);
         assertThat(queue.poll()).isNull();
@@ -125,13 +125,13 @@ class SchedulingQueueTest {
 
     @Test
     void anIrrelevantUpdateDoesNotRequeueAPod() {
-        PodInfo pod = parked("a");
+        CachedPod pod = parked("a");
         queue.put(pod);
         assertThat(queue.sizes()).isEqualTo(new QueueSizes(0, 0, 1, 0));
     }
 
-    private PodInfo parked(String name) {
-        PodInfo pod = TestPods.pod(name);
+    private CachedPod parked(String name) {
+        CachedPod pod = TestPods.pod(name);
         queue.put(pod);
         queue.poll();
         queue.unschedulable(pod.uid(), POD_FREED_EVENTS);
@@ -139,6 +139,6 @@ class SchedulingQueueTest {
     }
 
     private String pollName() {
-        return queue.poll().pod().name().name();
+        return queue.poll().pod().id().name();
     }
 }

@@ -3,8 +3,8 @@ package dev.kaptan.scheduler.reader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.HostPort;
-import dev.kaptan.scheduler.model.PodInfo;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -17,7 +17,7 @@ class PodReaderTest {
 
     @Test
     void initContainerRequestsIncludeEarlierSidecars() {
-        PodInfo pod =
+        CachedPod pod =
                 read(
                         """
                         spec:
@@ -36,7 +36,7 @@ class PodReaderTest {
 
     @Test
     void containersWithoutRequestsAreScoredWithDefaults() {
-        PodInfo pod = read("spec: {containers: [{name: c, image: i}]}");
+        CachedPod pod = read("spec: {containers: [{name: c, image: i}]}");
         assertThat(pod.demand().requests().cpuMillis()).isZero();
         assertThat(pod.demand().scoredCpuMillis()).isEqualTo(100);
         assertThat(pod.demand().scoredMemoryBytes()).isEqualTo(200L << 20);
@@ -44,7 +44,7 @@ class PodReaderTest {
 
     @Test
     void requestsDefaultToLimits() {
-        PodInfo pod =
+        CachedPod pod =
                 read(
                         """
                         spec:
@@ -57,7 +57,7 @@ class PodReaderTest {
 
     @Test
     void podLevelRequestsOverrideContainerRequests() {
-        PodInfo pod =
+        CachedPod pod =
                 read(
                         """
                         spec:
@@ -71,7 +71,7 @@ class PodReaderTest {
 
     @Test
     void readsSchedulingConstraints() {
-        PodInfo pod =
+        CachedPod pod =
                 read(
                         """
                         spec:
@@ -102,7 +102,7 @@ class PodReaderTest {
 
     @Test
     void readsTheSchedulingState() {
-        PodInfo pod =
+        CachedPod pod =
                 read(
                         """
                         spec:
@@ -121,7 +121,7 @@ class PodReaderTest {
         assertThat(pod.stage().nodeName()).isNull();
     }
 
-    private static PodInfo read(String rest) {
+    private static CachedPod read(String rest) {
         String head =
                 """
                 apiVersion: v1

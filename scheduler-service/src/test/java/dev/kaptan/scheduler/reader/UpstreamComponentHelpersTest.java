@@ -85,15 +85,15 @@ class UpstreamComponentHelpersTest {
     }
 
     private static boolean fits(
-            dev.kaptan.scheduler.framework.FilterPlugin filter, Pod pod, Node node) {
+            dev.kaptan.plugin.scheduler.FilterPlugin filter, Pod pod, Node node) {
         var cluster = new SchedulerCache();
         cluster.putNode(NodeReader.read(node));
         var info = PodReader.read(pod);
         var snapshot = cluster.snapshotFor(info);
-        var check = filter.prepare(info, snapshot);
+        var check = filter.preFilter(info, snapshot);
         return check == null
-                || check.check(snapshot.nodes().get(0))
-                        instanceof dev.kaptan.scheduler.framework.FilterResult.Feasible;
+                || check.filter(snapshot.nodes().get(0))
+                        instanceof dev.kaptan.plugin.scheduler.FilterResult.Feasible;
     }
 
     private static Pod pod(String spec) {

@@ -2,6 +2,7 @@ package dev.kaptan.benchmarks.scheduler;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
 import dev.kaptan.helpers.selector.SelectorRequirement;
+import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.scheduler.framework.DisruptionBudgetLookup;
 import dev.kaptan.scheduler.framework.NodeSampling;
 import dev.kaptan.scheduler.framework.Preemption;
@@ -12,11 +13,11 @@ import dev.kaptan.scheduler.loop.SchedulerApiWriters;
 import dev.kaptan.scheduler.loop.SchedulerMetrics;
 import dev.kaptan.scheduler.loop.SchedulingReporter;
 import dev.kaptan.scheduler.model.AffinityTerm;
+import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.model.ParsedLabelSelector;
 import dev.kaptan.scheduler.model.PodAffinityTerms;
 import dev.kaptan.scheduler.model.PodId;
-import dev.kaptan.scheduler.model.PodInfo;
 import dev.kaptan.scheduler.model.PodResourceDemand;
 import dev.kaptan.scheduler.model.PodSchedulingState;
 import dev.kaptan.scheduler.model.SchedulingConstraints;
@@ -68,7 +69,7 @@ final class SchedulingRound {
                             List.of()));
 
     private final SchedulingWorkload workload;
-    private final Map<String, PodInfo> pods = new ConcurrentHashMap<>();
+    private final Map<String, CachedPod> pods = new ConcurrentHashMap<>();
     private final CountDownLatch bound;
     private final Scheduler scheduler;
 
@@ -76,7 +77,7 @@ final class SchedulingRound {
         this.workload = workload;
         this.bound = new CountDownLatch(workload.pods());
         for (int i = 0; i < workload.pods(); i++) {
-            PodInfo pod = pod(i);
+            CachedPod pod = pod(i);
             this.pods.put(pod.uid(), pod);
         }
         this.scheduler =
@@ -118,10 +119,11 @@ final class SchedulingRound {
     }
 
     /** Simulates the informer event that follows a successful binding. */
-    private void confirm(PodId name, String nodeName) {
-        PodInfo pod = Objects.requireNonNull(pods.get(name.uid()));
+    private boolean confirm(PodInfo name, String nodeName) {
+        CachedPod pod = Objects.requireNonNull(pods.get(name.uid()));
         scheduler.eventHandlers().podUpdated(pod.boundTo(nodeName));
         bound.countDown();
+        return true;
     }
 
     private void sendHeartbeats() {
@@ -158,10 +160,10 @@ final class SchedulingRound {
                 Map.of());
     }
 
-    private PodInfo pod(int number) {
+    private CachedPod pod(int number) {
         boolean apart = workload.hasAntiAffinity(number);
         var requests = new ComputeResourceAmounts(100, 500L << 20, 0, Map.of());
-        return new PodInfo(
+        return new CachedPod(
                 new PodId("default", "pod-" + number, "uid-" + number),
                 Map.of("app", "app-" + number % OWNERS, ANTI_AFFINITY_LABEL, apart ? "yes" : "no"),
                 "owner-" + number % OWNERS,
@@ -176,16 +178,16 @@ final class SchedulingRound {
     private static final class ErrorOnlyReporter implements SchedulingReporter {
 
         @Override
-        public void scheduled(PodInfo pod, String nodeName) {}
+        public void scheduled(CachedPod pod, String nodeName) {}
 
         @Override
-        public void unschedulable(PodInfo pod, String message, @Nullable String node) {
-            System.err.println(pod.name() + ": " + message);
+        public void unschedulable(CachedPod pod, String message, @Nullable String node) {
+            System.err.println(pod.id() + ": " + message);
         }
 
         @Override
-        public void failed(PodInfo pod, String message) {
-            System.err.println(pod.name() + ": " + message);
+        public void failed(CachedPod pod, String message) {
+            System.err.println(pod.id() + ": " + message);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.scheduler.model;
 
 import dev.kaptan.helpers.resource.ComputeResourceAmounts;
+import dev.kaptan.plugin.scheduler.NodeInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +12,19 @@ import java.util.List;
 import java.util.Map;
 
 /** A Node with its Pods and their total requests. Immutable: each change returns a copy. */
-public final class NodeInfo {
+public final class CachedNode implements NodeInfo {
 
     private final NodeDescription description;
-    private final PodInfo[] pods;
+    private final CachedPod[] pods;
     private final ComputeResourceAmounts requested;
     private final long scoredCpuMillis;
     private final long scoredMemoryBytes;
     private final List<HostPort> hostPorts;
     private final Map<String, Integer> podsByOwner;
 
-    private NodeInfo(
+    private CachedNode(
             NodeDescription description,
-            PodInfo[] pods,
+            CachedPod[] pods,
             ComputeResourceAmounts requested,
             long scoredCpuMillis,
             long scoredMemoryBytes,
@@ -38,10 +39,10 @@ public final class NodeInfo {
         this.podsByOwner = podsByOwner;
     }
 
-    public static NodeInfo empty(NodeDescription description) {
-        return new NodeInfo(
+    public static CachedNode empty(NodeDescription description) {
+        return new CachedNode(
                 description,
-                new PodInfo[0],
+                new CachedPod[0],
                 ComputeResourceAmounts.NONE,
                 0,
                 0,
@@ -49,8 +50,8 @@ public final class NodeInfo {
                 Map.of());
     }
 
-    public NodeInfo withDescription(NodeDescription changed) {
-        return new NodeInfo(
+    public CachedNode withDescription(NodeDescription changed) {
+        return new CachedNode(
                 changed,
                 pods,
                 requested,
@@ -60,17 +61,17 @@ public final class NodeInfo {
                 podsByOwner);
     }
 
-    public NodeInfo with(PodInfo pod) {
-        PodInfo[] more = Arrays.copyOf(pods, pods.length + 1);
+    public CachedNode with(CachedPod pod) {
+        CachedPod[] more = Arrays.copyOf(pods, pods.length + 1);
         more[pods.length] = pod;
         return recounted(more, pod, 1);
     }
 
     /** Returns this Node without the Pod with this UID, or itself if it has no such Pod. */
-    public NodeInfo without(String uid) {
+    public CachedNode without(String uid) {
         for (int i = 0; i < pods.length; i++) {
             if (pods[i].uid().equals(uid)) {
-                PodInfo[] fewer = Arrays.copyOf(pods, pods.length - 1);
+                CachedPod[] fewer = Arrays.copyOf(pods, pods.length - 1);
                 System.arraycopy(pods, i + 1, fewer, i, fewer.length - i);
                 return recounted(fewer, pods[i], -1);
             }
@@ -78,9 +79,9 @@ public final class NodeInfo {
         return this;
     }
 
-    private NodeInfo recounted(PodInfo[] nowOnIt, PodInfo changed, int sign) {
+    private CachedNode recounted(CachedPod[] nowOnIt, CachedPod changed, int sign) {
         PodResourceDemand demand = changed.demand();
-        return new NodeInfo(
+        return new CachedNode(
                 description,
                 nowOnIt,
                 sign > 0 ? requested.plus(demand.requests()) : requested.minus(demand.requests()),
@@ -90,9 +91,9 @@ public final class NodeInfo {
                 counted(changed.owner(), sign));
     }
 
-    private static List<HostPort> portsOf(PodInfo[] pods) {
+    private static List<HostPort> portsOf(CachedPod[] pods) {
         var ports = new ArrayList<HostPort>();
-        for (PodInfo pod : pods) {
+        for (CachedPod pod : pods) {
             ports.addAll(pod.demand().hostPorts());
         }
         return List.copyOf(ports);
@@ -109,15 +110,43 @@ public final class NodeInfo {
         return Map.copyOf(counts);
     }
 
+    /** Returns the complete model behind the view that a plugin gets. */
+    public static CachedNode of(NodeInfo node) {
+        return (CachedNode) node;
+    }
+
+    /** Returns the complete models behind the views that a plugin gets. */
+    @SuppressWarnings("unchecked") // the scheduler has no other implementation
+    public static List<CachedNode> of(List<? extends NodeInfo> nodes) {
+        return (List<CachedNode>) nodes;
+    }
+
+    @Override
     public String name() {
         return description.name();
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return description.labels();
+    }
+
+    @Override
+    public long allocatable(String resource) {
+        return description.allocatable().get(resource);
+    }
+
+    @Override
+    public long requested(String resource) {
+        return requested.get(resource);
     }
 
     public NodeDescription description() {
         return description;
     }
 
-    public List<PodInfo> pods() {
+    @Override
+    public List<CachedPod> pods() {
         return Arrays.asList(pods);
     }
 

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.model;
 
+import dev.kaptan.plugin.scheduler.PodInfo;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
@@ -11,8 +13,8 @@ import java.util.Map;
  * @param mayPreempt whether it may preempt lower-priority Pods
  * @param schedulerName the scheduler responsible for it
  */
-public record PodInfo(
-        PodId name,
+public record CachedPod(
+        PodId id,
         Map<String, String> labels,
         @Nullable String owner,
         int priority,
@@ -20,14 +22,36 @@ public record PodInfo(
         String schedulerName,
         PodResourceDemand demand,
         SchedulingConstraints rules,
-        PodSchedulingState stage) {
+        PodSchedulingState stage)
+        implements PodInfo {
 
-    public PodInfo {
+    public CachedPod {
         labels = Map.copyOf(labels);
     }
 
+    /** Returns the complete model behind the view that a plugin gets. */
+    public static CachedPod of(PodInfo pod) {
+        return (CachedPod) pod;
+    }
+
+    @Override
+    public String namespace() {
+        return id.namespace();
+    }
+
+    @Override
+    public String name() {
+        return id.name();
+    }
+
+    @Override
     public String uid() {
-        return name.uid();
+        return id.uid();
+    }
+
+    @Override
+    public long request(String resource) {
+        return demand.requests().get(resource);
     }
 
     /**
@@ -37,13 +61,13 @@ public record PodInfo(
      */
     public String nodeName() {
         if (stage.nodeName() == null) {
-            throw new IllegalStateException("Pod " + name + " is not bound");
+            throw new IllegalStateException("Pod " + id + " is not bound");
         }
         return stage.nodeName();
     }
 
     /** Returns a copy that is bound to the given Node. */
-    public PodInfo boundTo(String nodeName) {
+    public CachedPod boundTo(String nodeName) {
         var bound =
                 new PodSchedulingState(
                         nodeName,
@@ -52,18 +76,18 @@ public record PodInfo(
                         stage.gates(),
                         stage.unschedulableMessage(),
                         stage.generation());
-        return new PodInfo(
-                name, labels, owner, priority, mayPreempt, schedulerName, demand, rules, bound);
+        return new CachedPod(
+                id, labels, owner, priority, mayPreempt, schedulerName, demand, rules, bound);
     }
 
     /** Returns a copy with the scheduling constraints replaced. */
-    public PodInfo with(SchedulingConstraints other) {
-        return new PodInfo(
-                name, labels, owner, priority, mayPreempt, schedulerName, demand, other, stage);
+    public CachedPod with(SchedulingConstraints other) {
+        return new CachedPod(
+                id, labels, owner, priority, mayPreempt, schedulerName, demand, other, stage);
     }
 
     /** Returns whether both Pods are equal in everything that can affect a scheduling decision. */
-    public boolean hasSameRequirements(PodInfo other) {
+    public boolean hasSameRequirements(CachedPod other) {
         return labels.equals(other.labels)
                 && demand.equals(other.demand)
                 && rules.equals(other.rules)

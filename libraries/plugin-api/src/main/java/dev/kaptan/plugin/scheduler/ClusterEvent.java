@@ -1,10 +1,14 @@
-package dev.kaptan.scheduler.model;
+package dev.kaptan.plugin.scheduler;
 
 /** Cluster changes that may make an unschedulable Pod schedulable. */
 public enum ClusterEvent {
+    /** A Node was added. It requeues every Pod that a filter rejected for each Node. */
     NODE_ADDED,
+    /** A Node's allocatable resources changed. */
     NODE_ALLOCATABLE_CHANGED,
+    /** A Node's labels changed. */
     NODE_LABELS_CHANGED,
+    /** A Node's declared features changed. */
     NODE_FEATURES_CHANGED,
     /** A Node's taints, cordoning or readiness changed. */
     NODE_TAINTS_CHANGED,
