@@ -71,6 +71,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -148,7 +149,7 @@ final class AllControllersFactory implements ControlLoopFactory {
     private static final List<Entry> STANDARD =
             List.of(
                     new Entry(
-                            "serviceaccount-controller",
+                            ControllerManager.SERVICE_ACCOUNT_CONTROLLER,
                             (all, context) ->
                                     NamespaceDefaultsController.ofServiceAccounts(context)),
                     new Entry(
@@ -254,6 +255,28 @@ final class AllControllersFactory implements ControlLoopFactory {
                             "certificatesigningrequest-cleaner-controller",
                             (all, context) -> CsrControllerFactory.cleaning(context)));
 
+    private static final String ROOT_CA = "root-ca-certificate-publisher-controller";
+    private static final String TRUST_BUNDLE =
+            "kube-apiserver-serving-clustertrustbundle-publisher-controller";
+    private static final String CSR_SIGNING = "certificatesigningrequest-signing-controller";
+    private static final String DNS_SERVICE = "dns-service-controller";
+    private static final String SNAPSHOTS = "snapshot-controller";
+
+    private static final Set<String> NAMES =
+            Collections.unmodifiableSet(
+                    Stream.of(
+                                    STANDARD.stream().map(Entry::name),
+                                    LAZY.stream().map(LazyEntry::name),
+                                    Stream.of(
+                                            ROOT_CA,
+                                            TRUST_BUNDLE,
+                                            CSR_SIGNING,
+                                            DNS_SERVICE,
+                                            SNAPSHOTS),
+                                    BuiltInComponent.keys().stream())
+                            .flatMap(names -> names)
+                            .collect(Collectors.<String, Set<String>>toCollection(TreeSet::new)));
+
     private final ControllerSettings settings;
     private final NodeHeartbeatTracker heartbeats;
 
@@ -264,8 +287,7 @@ final class AllControllersFactory implements ControlLoopFactory {
     }
 
     static Set<String> names() {
-        return Stream.concat(STANDARD.stream().map(Entry::name), LAZY.stream().map(LazyEntry::name))
-                .collect(Collectors.toCollection(TreeSet::new));
+        return NAMES;
     }
 
     private ControlLoop lazyLoops(ControllerContext context) {
@@ -287,11 +309,13 @@ final class AllControllersFactory implements ControlLoopFactory {
                 loops.add(entry.create().apply(this, context));
             }
         }
-        if (settings.rootCa() != null) {
+        if (settings.rootCa() != null && isEnabled(ROOT_CA)) {
             loops.add(NamespaceDefaultsController.ofRootCa(settings.rootCa(), context));
+        }
+        if (settings.rootCa() != null && isEnabled(TRUST_BUNDLE)) {
             loops.add(new ServingTrustBundlePublisher(settings.rootCa(), context));
         }
-        if (settings.authority() != null) {
+        if (settings.authority() != null && isEnabled(CSR_SIGNING)) {
             loops.add(CsrControllerFactory.signing(settings.authority(), context));
         }
         addBuiltInComponents(loops, context);
@@ -313,13 +337,17 @@ final class AllControllersFactory implements ControlLoopFactory {
             loops.add(new IngressController(context));
         }
         if (settings.network().clusterDns() != null) {
-            loops.add(new DnsServiceController(settings.network().clusterDns(), context));
+            if (isEnabled(DNS_SERVICE)) {
+                loops.add(new DnsServiceController(settings.network().clusterDns(), context));
+            }
             // Run these controllers only with built-in DNS: like DNS, Gateways and volume snapshots
             // need Kaptan's node agents.
             if (settings.runs(BuiltInComponent.GATEWAY)) {
                 loops.add(new GatewayController(context));
             }
-            loops.add(new SnapshotController(context));
+            if (isEnabled(SNAPSHOTS)) {
+                loops.add(new SnapshotController(context));
+            }
         }
         var off =
                 Stream.of(BuiltInComponent.INGRESS, BuiltInComponent.GATEWAY)

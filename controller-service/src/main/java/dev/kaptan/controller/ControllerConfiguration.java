@@ -2,13 +2,11 @@ package dev.kaptan.controller;
 
 import dev.kaptan.client.boot.ActuatorConfiguration;
 import dev.kaptan.client.boot.ClientConfiguration;
-import dev.kaptan.client.boot.ComponentIdentity;
 import dev.kaptan.client.boot.MetricsAuthConfiguration;
 import dev.kaptan.client.cache.SharedInformers;
-import dev.kaptan.client.election.LeaderElectionSettings;
+import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.service.HostName;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -20,8 +18,6 @@ import org.springframework.context.annotation.Import;
 
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.UUID;
-import java.util.function.Supplier;
 
 /** The Spring configuration of the controller service. */
 @SpringBootConfiguration(proxyBeanMethods = false)
@@ -29,12 +25,9 @@ import java.util.function.Supplier;
 @EnableConfigurationProperties(ControllerProperties.class)
 class ControllerConfiguration {
 
-    static final ComponentIdentity IDENTITY =
-            new ComponentIdentity("kube-controller-manager", "kube-controller-manager", "");
-
     @Bean
     ComponentIdentity component() {
-        return IDENTITY;
+        return ControllerManager.IDENTITY;
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")
@@ -44,34 +37,14 @@ class ControllerConfiguration {
             ControllerFactory controllers,
             EventRecorder events)
             throws IOException {
-        return create(
-                properties,
+        return new ControllerManager(
+                properties.settings(),
+                properties.election(),
                 client,
                 () -> new SharedInformers(client, events.skips()),
                 controllers,
-                events);
-    }
-
-    static ControllerManager create(
-            ControllerProperties properties,
-            KubernetesClient client,
-            Supplier<SharedInformers> informers,
-            ControllerFactory controllers,
-            EventRecorder events)
-            throws IOException {
-        return new ControllerManager(
-                properties.settings(),
-                properties.leaderElect() ? election() : null,
-                client,
-                informers,
-                controllers,
                 events,
                 InstantSource.system());
-    }
-
-    private static LeaderElectionSettings election() {
-        var identity = HostName.get() + "_" + UUID.randomUUID();
-        return LeaderElectionSettings.upstream("kube-system", "kube-controller-manager", identity);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.kaptan.controller;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.ControllerFactory;
@@ -20,6 +21,12 @@ import java.util.function.Supplier;
  * Runs all controllers of a cluster, without Spring. The counterpart of kube-controller-manager.
  */
 public final class ControllerManager implements AutoCloseable {
+    public static final ComponentIdentity IDENTITY =
+            new ComponentIdentity("kube-controller-manager", "kube-controller-manager", "");
+
+    /** The controller that creates the {@code default} ServiceAccount of each namespace. */
+    public static final String SERVICE_ACCOUNT_CONTROLLER = "serviceaccount-controller";
+
     private final LeaderElectionRunner leadership;
 
     /**

@@ -1,10 +1,11 @@
 package dev.kaptan.controller;
 
+import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.controller.certificates.ClusterSigningCa;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
-import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.HostName;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -15,7 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * The configuration properties of the controller service.
@@ -38,8 +40,8 @@ import java.util.stream.Collectors;
  * @param terminatedPodThreshold how many terminated Pods are kept before the oldest are deleted
  * @param leaderElect whether to acquire the Lease {@code kube-system/kube-controller-manager};
  *     false only if no second instance of this service can run
- * @param disable the built-in components to turn off, separated by commas: ingress, gateway,
- *     servicelb, local-storage
+ * @param disable the controllers to turn off, by their names in kube-controller-manager, or
+ *     ingress, gateway, servicelb and local-storage
  */
 @ConfigurationProperties("kaptan.controller")
 public record ControllerProperties(
@@ -56,10 +58,19 @@ public record ControllerProperties(
         @DefaultValue("50") int largeClusterSizeThreshold,
         @DefaultValue("12500") int terminatedPodThreshold,
         @DefaultValue("true") boolean leaderElect,
-        @Nullable String disable) {
+        @DefaultValue Set<String> disable) {
     public ControllerProperties {
         requireRange("cluster-cidr", clusterCidr);
-        BuiltInComponent.parseAll(disable);
+        disable = Set.copyOf(disable);
+        for (var name : disable) {
+            if (!ControllerManager.controllerNames().contains(name)) {
+                throw new IllegalArgumentException(
+                        "kaptan.controller.disable: there is no controller '%s'; the controllers are %s"
+                                .formatted(
+                                        name,
+                                        String.join(", ", ControllerManager.controllerNames())));
+            }
+        }
         if (loadBalancerCidr != null) {
             requireRange("load-balancer-cidr", loadBalancerCidr);
         }
@@ -112,7 +123,7 @@ public record ControllerProperties(
      *
      * @throws IOException if a certificate file cannot be read
      */
-    ControllerSettings settings() throws IOException {
+    public ControllerSettings settings() throws IOException {
         return new ControllerSettings(
                 new ControllerSettings.Network(
                         Ipv4Cidr.parse(clusterCidr),
@@ -129,10 +140,18 @@ public record ControllerProperties(
                                 unhealthyZoneThreshold,
                                 largeClusterSizeThreshold)),
                 terminatedPodThreshold,
-                BuiltInComponent.parseAll(disable).stream()
-                        .map(BuiltInComponent::key)
-                        .collect(Collectors.toSet()),
+                disable,
                 Plugins.NONE);
+    }
+
+    /** Returns the settings of leader election with a new identity, or null if it is off. */
+    public @Nullable LeaderElectionSettings election() {
+        return leaderElect
+                ? LeaderElectionSettings.upstream(
+                        "kube-system",
+                        ControllerManager.IDENTITY.name(),
+                        HostName.get() + "_" + UUID.randomUUID())
+                : null;
     }
 
     private static void requireRange(String property, String range) {

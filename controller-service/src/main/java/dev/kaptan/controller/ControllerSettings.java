@@ -9,6 +9,7 @@ import dev.kaptan.plugin.Plugins;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -67,6 +68,21 @@ public record ControllerSettings(
                 terminatedPodThreshold,
                 disabled,
                 other);
+    }
+
+    /** Returns these settings with more controllers disabled. */
+    public ControllerSettings without(Set<String> controllers) {
+        var all = new HashSet<>(disabled);
+        all.addAll(controllers);
+        return new ControllerSettings(
+                network,
+                rootCa,
+                authority,
+                maxConcurrentWrites,
+                nodeLifecycle,
+                terminatedPodThreshold,
+                all,
+                plugins);
     }
 
     boolean runs(BuiltInComponent component) {

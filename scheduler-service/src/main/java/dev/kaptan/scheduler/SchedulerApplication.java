@@ -1,7 +1,5 @@
 package dev.kaptan.scheduler;
 
-import dev.kaptan.client.boot.EmbeddedService;
-import dev.kaptan.client.boot.LocalApiServer;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
 import dev.kaptan.service.HeapShrinker;
@@ -21,12 +19,6 @@ public final class SchedulerApplication {
     /** Starts the scheduler in this JVM. The caller closes the context. */
     public static ConfigurableApplicationContext start(String... args) {
         return application().run(args);
-    }
-
-    /** Starts the scheduler of a single-process cluster, without a Spring context. */
-    public static EmbeddedService embed(LocalApiServer server, String... args) {
-        return EmbeddedService.start(
-                service -> SchedulerConfiguration.assemble(service, server), args);
     }
 
     public static void main(String[] args) {

@@ -2,8 +2,10 @@ package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.boot.UnknownPropertyCheck;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,9 +15,11 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -28,7 +32,6 @@ import java.util.function.Function;
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration(PropertyPlaceholderAutoConfiguration.class)
-@EnableConfigurationProperties(GatewayProperties.class)
 @Import({
     MetricsConfiguration.class,
     ConfigFilesConfiguration.class,
@@ -38,6 +41,13 @@ import java.util.function.Function;
     TracingConfiguration.class
 })
 public class GatewayApplication {
+
+    /** Binds the properties, unless a cluster has passed them. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingBean(GatewayProperties.class)
+    @EnableConfigurationProperties(GatewayProperties.class)
+    @Import(UnknownPropertyCheck.class)
+    static class PropertiesConfiguration {}
 
     /** Starts the gateway in this JVM. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... args) {
@@ -51,18 +61,24 @@ public class GatewayApplication {
      * @param store creates the store in place of the etcd client; null to use that client
      */
     public static ConfigurableApplicationContext start(
+            GatewayProperties properties,
+            Plugins plugins,
             InProcessGateway local,
-            @Nullable Function<MeterRegistry, KeyValueStore> store,
-            String... args) {
+            @Nullable Function<MeterRegistry, KeyValueStore> store) {
         var application = application();
         application.addInitializers((GenericApplicationContext beans) -> {
+            beans.getBeanFactory().registerSingleton("properties", properties);
+            plugins.all()
+                    .forEach(each ->
+                            beans.getBeanFactory()
+                                    .registerSingleton("plugin:" + each.name(), each));
             beans.registerBean(InProcessGateway.class, () -> local);
             if (store != null) {
                 beans.registerBean(
                         KeyValueStore.class, () -> store.apply(beans.getBean(MeterRegistry.class)));
             }
         });
-        return application.run(args);
+        return application.run();
     }
 
     static SpringApplication application() {

@@ -1,8 +1,8 @@
 package dev.kaptan.cli.command;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.api.UiLoginLinkFactory;
-import dev.kaptan.standalone.startup.StartupException;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -9,7 +9,7 @@ import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.store.EtcdStoreFactory;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
@@ -87,8 +87,8 @@ public final class CheckCommand implements Callable<Integer> {
                             store,
                             endpoints.uris(),
                             List.of(
-                                    ComponentArguments.CONTROLLERS_PORT + shift,
-                                    ComponentArguments.SCHEDULER_PORT + shift));
+                                    ServiceSettings.CONTROLLERS_PORT + shift,
+                                    ServiceSettings.SCHEDULER_PORT + shift));
             return new CheckInput(
                     directory,
                     Files.getOwner(directory).getName(),

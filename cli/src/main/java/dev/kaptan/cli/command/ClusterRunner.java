@@ -140,7 +140,7 @@ final class ClusterRunner implements AutoCloseable {
                     new PortPublisher(
                             openAdminClient(),
                             engine,
-                            !options.disabled().contains(BuiltInComponent.SERVICELB));
+                            options.features().runs(BuiltInComponent.SERVICELB.key()));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.kaptan.cli.command;
 
 import dev.kaptan.cli.options.ConfigFlags;
-import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.standalone.config.AdvertiseAddressChecker;
+import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterNetworkSelector;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.EtcdOptions;
@@ -126,8 +126,7 @@ public final class RunClusterCommand implements Callable<Integer> {
                         address(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS), plane),
                         plane,
                         Boolean.parseBoolean(config.get(ClusterSetting.ALLOW_EXTERNAL_TRAFFIC)),
-                        config.release(),
-                        BuiltInComponent.parseAll(config.get(ClusterSetting.DISABLE)));
+                        ClusterFeatures.of(config));
         var problem = AdvertiseAddressChecker.problem(options.advertiseAddress());
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());

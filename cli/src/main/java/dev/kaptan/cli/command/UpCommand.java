@@ -109,9 +109,10 @@ final class UpCommand implements Callable<Integer> {
         }
         var settings = options.settings();
         if (settings.containsKey(ClusterSetting.MANIFESTS)
+                || settings.containsKey(ClusterSetting.PLUGINS)
                 || settings.containsKey(ClusterSetting.POD_NETWORK)) {
             throw new IllegalArgumentException(
-                    "Kaptan is already running, and reads --manifests and --pod-network only when it starts: pass them to %s"
+                    "Kaptan is already running, and reads --manifests, --plugins and --pod-network only when it starts: pass them to %s"
                             .formatted(cluster.command("restart")));
         }
         switch (state.phase()) {

@@ -2,7 +2,7 @@ package dev.kaptan.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceSettings;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.Config;
@@ -149,9 +149,8 @@ class MetricsTest {
         var place =
                 switch (server) {
                     case "apiserver" -> cluster.options().server() + "/metrics";
-                    case "controllers" ->
-                            component(ComponentArguments.CONTROLLERS_PORT) + "/metrics";
-                    case "scheduler" -> component(ComponentArguments.SCHEDULER_PORT) + "/metrics";
+                    case "controllers" -> component(ServiceSettings.CONTROLLERS_PORT) + "/metrics";
+                    case "scheduler" -> component(ServiceSettings.SCHEDULER_PORT) + "/metrics";
                     case "kubelet" -> agent() + "/metrics";
                     default -> agent() + "/metrics/cadvisor";
                 };
@@ -174,16 +173,14 @@ class MetricsTest {
                 "apiserver_current_inflight_requests{request_kind=",
                 "etcd_request_duration_seconds_bucket{");
         awaitSeries(
-                component(ComponentArguments.CONTROLLERS_PORT),
+                component(ServiceSettings.CONTROLLERS_PORT),
                 "/metrics",
                 "process_open_fds",
                 "process_start_time_seconds",
                 "rest_client_requests_total{code=",
                 "workqueue_depth{name=");
         awaitSeries(
-                component(ComponentArguments.SCHEDULER_PORT),
-                "/metrics",
-                "scheduler_pending_pods{");
+                component(ServiceSettings.SCHEDULER_PORT), "/metrics", "scheduler_pending_pods{");
         awaitSeries(
                 agent(),
                 "/metrics",

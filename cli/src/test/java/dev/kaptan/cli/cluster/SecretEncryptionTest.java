@@ -5,24 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.api.engine.storage.encryption.EncryptionConfigEditor;
 import dev.kaptan.cli.command.BackupCommand;
 import dev.kaptan.cli.command.SecretsCommand;
-import dev.kaptan.gateway.GatewayApplication;
-import dev.kaptan.standalone.api.ApiClientFactory;
-import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
-import dev.kaptan.standalone.config.ServiceNetwork;
-import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.pki.CertificateSubjects;
+import dev.kaptan.runtime.memory.ContainerScript;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.store.BackupEncryptionKeys;
 import dev.kaptan.standalone.store.StoreEndpointsFile;
-import dev.kaptan.state.StateApplication;
 import dev.kaptan.state.node.StateNode;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,12 +30,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.ArrayDeque;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -53,7 +43,7 @@ class SecretEncryptionTest {
 
     private static final String PASSWORD = "correct horse battery staple";
 
-    private static final Deque<AutoCloseable> RUNNING = new ArrayDeque<>();
+    private static InMemoryCluster cluster;
 
     @TempDir static Path directory;
     private static KubernetesClient client;
@@ -61,47 +51,23 @@ class SecretEncryptionTest {
     private static ClusterPki pki;
 
     @BeforeAll
-    static void start() throws IOException {
-        var options = FreePorts.options(directory, 1, new NodeEngine.Docker("unix:///unused.sock"));
-        pki = new ClusterPki(directory, Clock.systemUTC());
-        pki.ensure(
-                new CertificateSubjects(
-                        options.server(),
-                        options.server(),
-                        List.of(ClusterOptions.LOOPBACK),
-                        ServiceNetwork.DEFAULT.apiIp(),
-                        List.of()));
-        var arguments = new ComponentArguments(options, pki);
-        var settings =
-                Stream.concat(
-                        Stream.of("--kaptan.state.snapshot-every=1MB"),
-                        Stream.of(
-                                arguments.state(
-                                        options.storeMembers().getFirst(), List.of(), false)));
-        var state = StateApplication.start(settings.toArray(String[]::new));
-        RUNNING.push(state);
-        store = state.getBean(StateNode.class);
-        RUNNING.push(GatewayApplication.start(arguments.gateway()));
-        client = ApiClientFactory.client(pki.kubeconfig("kubeconfig"));
-        RUNNING.push(client);
-        InMemoryCluster.await("the API", SecretEncryptionTest::isApiReady, yes -> yes);
+    static void start() throws Exception {
+        cluster =
+                new InMemoryCluster(
+                        directory,
+                        ContainerScript.runningForever(),
+                        Map.of("kaptan.state.snapshot-every", "1MB"),
+                        starting -> starting.components.start());
+        pki = cluster.settings.pki();
+        store = cluster.preset.members().findFirst().orElseThrow();
+        client = cluster.client();
         Files.createDirectories(directory.resolve("run"));
-        new StoreEndpointsFile(directory).write(options.store(pki));
-    }
-
-    private static boolean isApiReady() {
-        try {
-            return client.namespaces().withName("default").get() != null;
-        } catch (KubernetesClientException e) {
-            return false;
-        }
+        new StoreEndpointsFile(directory).write(cluster.settings.options().store(pki));
     }
 
     @AfterAll
     static void stop() throws Exception {
-        while (!RUNNING.isEmpty()) {
-            RUNNING.pop().close();
-        }
+        cluster.close();
     }
 
     private static void create(String name) {

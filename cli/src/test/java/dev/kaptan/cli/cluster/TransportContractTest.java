@@ -12,9 +12,10 @@ import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.gateway.GatewayApplication;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.CertificateSubjects;
@@ -83,9 +84,10 @@ class TransportContractTest {
                 "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
         gateway =
                 GatewayApplication.start(
+                        ServiceSettings.of(options, pki).gateway(),
+                        Plugins.NONE,
                         LOCAL,
-                        _ -> new InMemoryKeyValueStore(Clock.systemUTC()),
-                        new ComponentArguments(options, pki).gateway());
+                        _ -> new InMemoryKeyValueStore(Clock.systemUTC()));
         try (var admin = open(Transport.IN_PROCESS, "kubeconfig")) {
             InMemoryCluster.await("the API server", () -> admin.raw("/readyz"), "ok"::equals);
         }

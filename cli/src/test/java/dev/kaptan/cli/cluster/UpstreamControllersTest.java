@@ -1,6 +1,6 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.pki.ClusterPki;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Tests that upstream's kube-controller-manager, with one ServiceAccount per controller, and
@@ -35,14 +36,18 @@ class UpstreamControllersTest {
                 new InMemoryCluster(
                         directory,
                         new ShellScript(),
-                        (server, kubeconfig) -> {},
-                        UpstreamControllersTest::startControllersAndScheduler);
+                        Map.of(),
+                        starting -> {
+                            starting.startApiServer();
+                            startControllersAndScheduler(starting.settings.pki())
+                                    .forEach(starting::own);
+                            starting.startAgent();
+                        });
         run = new InMemoryConformanceRun(cluster, testNames());
     }
 
-    private static List<AutoCloseable> startControllersAndScheduler(ComponentArguments arguments)
+    private static List<AutoCloseable> startControllersAndScheduler(ClusterPki pki)
             throws Exception {
-        var pki = arguments.pki();
         var ports = FreePorts.find(1);
         return List.of(
                 UpstreamProcess.start(

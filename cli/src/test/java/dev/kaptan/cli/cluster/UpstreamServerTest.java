@@ -1,6 +1,7 @@
 package dev.kaptan.cli.cluster;
 
-import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceSettings;
+import dev.kaptan.standalone.store.StoreComponent;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Tests that Kaptan's controllers, scheduler and node agent work against upstream's kube-apiserver,
@@ -33,15 +35,19 @@ class UpstreamServerTest {
                 new InMemoryCluster(
                         directory,
                         new ShellScript(),
-                        (server, kubeconfig) -> {},
-                        InMemoryCluster::startControllersAndScheduler,
-                        UpstreamServerTest::server);
+                        Map.of(),
+                        starting -> {
+                            starting.components.start(StoreComponent.NAME);
+                            starting.own(server(starting.settings));
+                            starting.awaitApiServer();
+                            starting.startSeparateServices();
+                        });
         run = new InMemoryConformanceRun(cluster, testNames());
     }
 
-    private static AutoCloseable server(ComponentArguments arguments) throws Exception {
-        var options = arguments.options();
-        var pki = arguments.pki();
+    private static AutoCloseable server(ServiceSettings settings) throws Exception {
+        var options = settings.options();
+        var pki = settings.pki();
         return UpstreamProcess.start(
                 directory,
                 "kube-apiserver",

@@ -3,15 +3,13 @@ package dev.kaptan.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.cli.command.RunClusterCommand;
+import dev.kaptan.standalone.config.ClusterFeatures;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.join.ControlPlaneJoinData;
-import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ControlPlaneKeys;
 import dev.kaptan.standalone.process.ControlPlaneExpansionCheck;
 import dev.kaptan.state.client.StoreEndpoints;
@@ -26,10 +24,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Tests how the service configuration differs in a multi-node control plane. */
 class ControlPlaneOptionsTest {
@@ -60,8 +56,7 @@ class ControlPlaneOptionsTest {
                 address,
                 null,
                 false,
-                KubernetesRelease.DEFAULT,
-                Set.of());
+                ClusterFeatures.DEFAULT);
     }
 
     @Test
@@ -95,23 +90,6 @@ class ControlPlaneOptionsTest {
         Files.delete(blocked.getParent());
         joinData.save(directory);
         assertThat(ControlPlaneConfig.read(directory)).isEqualTo(SECOND);
-    }
-
-    @Test
-    void theStoreMemberIsReachableFromOtherNodes() {
-        var options = options(1, null, "192.0.2.2").with(SECOND);
-        var arguments =
-                new ComponentArguments(options, new ClusterPki(directory, Clock.systemUTC()));
-        var member = options.storeMembers().getFirst();
-        assertThat(arguments.state(member, "", false))
-                .contains(
-                        "--kaptan.state.name=second",
-                        "--kaptan.state.peer-listen=192.0.2.2:2380",
-                        "--kaptan.state.advertise-client-urls=https://192.0.2.2:2379");
-
-        assertThat(arguments.scheduler()).contains("--kaptan.scheduler.leader-elect=true");
-        assertThat(arguments.controllers()).contains("--kaptan.controller.leader-elect=true");
-        assertThat(options.nodeNames()).containsExactly("second");
     }
 
     @Test

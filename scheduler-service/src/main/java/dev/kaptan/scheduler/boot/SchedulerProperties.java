@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.boot;
 
+import dev.kaptan.client.election.LeaderElectionSettings;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerSettings;
@@ -53,12 +54,21 @@ public record SchedulerProperties(
         }
     }
 
-    SchedulerSettings settings(Plugins plugins) {
+    /** Returns the settings, for which it reads the configuration file. */
+    public SchedulerSettings settings(Plugins plugins) {
         return config == null
                 ? new SchedulerSettings(schedulerName, percentageOfNodesToScore, parallelBindings)
                         .with(plugins)
                 : new SchedulerSettings(
                         SchedulerConfig.read(config, plugins), parallelBindings, plugins);
+    }
+
+    /** Returns the settings of leader election, or null if it is off. */
+    public @Nullable LeaderElectionSettings election() {
+        return leaderElect
+                ? LeaderElectionSettings.upstream(
+                        "kube-system", SchedulerSettings.COMPONENT, holderIdentity())
+                : null;
     }
 
     /** Returns the configured identity, or generates a unique one. */

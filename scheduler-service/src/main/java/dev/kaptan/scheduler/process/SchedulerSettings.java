@@ -11,6 +11,9 @@ import dev.kaptan.scheduler.config.SchedulerConfig;
  */
 public record SchedulerSettings(SchedulerConfig config, int parallelBindings, Plugins plugins) {
 
+    /** The name of the scheduler as a client, and of its Lease. */
+    public static final String COMPONENT = "kube-scheduler";
+
     /** The default settings. */
     public static final SchedulerSettings STANDARD =
             new SchedulerSettings("default-scheduler", 0, 32);

@@ -5,10 +5,6 @@ import dev.kaptan.state.node.StateNode;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.core.convert.ConversionService;
 import org.springframework.core.env.Environment;
 
 import java.util.function.Consumer;
@@ -23,36 +19,28 @@ public final class EmbeddedMember implements AutoCloseable {
     /**
      * Starts the member.
      *
+     * @param properties may throw if a value is invalid
+     * @param environment holds the properties of other storage engines
      * @param scrape renders {@code meters} for the client port
      * @param recovered receives the Java port before the etcd endpoint starts
      * @throws IllegalStateException with one line that says why the start failed and what to do
      */
     public EmbeddedMember(
+            Supplier<StateProperties> properties,
             Environment environment,
             MeterRegistry meters,
             Supplier<String> scrape,
             StartupProgress progress,
             Consumer<LocalClient> recovered) {
         try {
-            var properties =
-                    binder(environment).bindOrCreate("kaptan.state", StateProperties.class);
-            node = StateConfiguration.start(properties, environment, scrape, progress, recovered);
+            node =
+                    StateConfiguration.start(
+                            properties.get(), environment, scrape, progress, recovered);
         } catch (RuntimeException e) {
             throw new IllegalStateException(StartupFailureMessage.describe(e), e);
         }
         metrics = new EtcdMetrics(node);
         metrics.bindTo(meters);
-    }
-
-    /**
-     * Not {@code Binder.get}: its shared converter fails if services initialize it concurrently.
-     */
-    private static Binder binder(Environment environment) {
-        return new Binder(
-                ConfigurationPropertySources.get(environment),
-                new PropertySourcesPlaceholdersResolver(environment),
-                (ConversionService) null,
-                _ -> {});
     }
 
     public StateNode node() {

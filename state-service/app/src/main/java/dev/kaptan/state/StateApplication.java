@@ -2,6 +2,7 @@ package dev.kaptan.state;
 
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.boot.UnknownPropertyCheck;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.boot.Banner;
@@ -35,7 +36,7 @@ import org.springframework.context.annotation.Import;
 /** Starts the state service. Its defaults are in {@code kaptan-state.yml}. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableConfigurationProperties(StateProperties.class)
-@Import(StateConfiguration.class)
+@Import({StateConfiguration.class, UnknownPropertyCheck.class})
 @ImportAutoConfiguration({
     ConfigurationPropertiesAutoConfiguration.class,
     JettyServletWebServerAutoConfiguration.class,

@@ -1,7 +1,5 @@
 package dev.kaptan.standalone.config;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
-import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.pki.ClusterPki;
@@ -13,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -33,8 +30,6 @@ import java.util.stream.IntStream;
  *     plane node
  * @param allowExternalTraffic whether other hosts can reach node ports, host ports, Pod IPs and
  *     Service IPs; always the case with an {@code advertiseAddress}
- * @param release the Kubernetes release whose API is served
- * @param disabled the built-in components that are turned off
  */
 public record ClusterOptions(
         Path dataDirectory,
@@ -48,8 +43,7 @@ public record ClusterOptions(
         @Nullable String advertiseAddress,
         @Nullable ControlPlaneConfig controlPlane,
         boolean allowExternalTraffic,
-        KubernetesRelease release,
-        Set<BuiltInComponent> disabled) {
+        ClusterFeatures features) {
 
     public static final String LOOPBACK = "127.0.0.1";
 
@@ -80,7 +74,6 @@ public record ClusterOptions(
             requireOneMember(controlPlane, port, stateMembers, nodes);
         }
         dataDirectory = dataDirectory.toAbsolutePath().normalize();
-        disabled = Set.copyOf(disabled);
     }
 
     /** Creates options for a cluster that other hosts cannot reach. */
@@ -105,8 +98,7 @@ public record ClusterOptions(
                 null,
                 null,
                 false,
-                KubernetesRelease.DEFAULT,
-                Set.of());
+                ClusterFeatures.DEFAULT);
     }
 
     private static void requireOneMember(
@@ -138,8 +130,7 @@ public record ClusterOptions(
                 advertiseAddress,
                 plane,
                 allowExternalTraffic,
-                release,
-                disabled);
+                features);
     }
 
     private static boolean isReachable(String address) {
@@ -168,8 +159,7 @@ public record ClusterOptions(
                 advertiseAddress,
                 controlPlane,
                 allowExternalTraffic,
-                release,
-                disabled);
+                features);
     }
 
     public ClusterOptions withNodes(int count) {
@@ -185,8 +175,7 @@ public record ClusterOptions(
                 advertiseAddress,
                 controlPlane,
                 allowExternalTraffic,
-                release,
-                disabled);
+                features);
     }
 
     public List<String> nodeNames() {

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.standalone.engine.EngineSelector;
@@ -7,7 +8,6 @@ import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.JoinedNodeConfig;
 import dev.kaptan.standalone.pki.NodeCredentials;
 import dev.kaptan.standalone.pki.NodeCredentials.CertificateUsage;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
 

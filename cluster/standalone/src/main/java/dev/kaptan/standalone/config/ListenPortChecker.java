@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.config;
 
-import dev.kaptan.standalone.startup.StartupException;
+import dev.kaptan.cluster.component.StartupException;
 
 import java.io.IOException;
 import java.net.InetAddress;

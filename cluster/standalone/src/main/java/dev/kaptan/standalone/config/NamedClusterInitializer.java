@@ -1,12 +1,12 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.startup.StartupException;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.config;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.host.CidrClaims;
 import dev.kaptan.runtime.host.HostNetworks;
@@ -7,7 +8,6 @@ import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.FileErrors;
-import dev.kaptan.standalone.startup.StartupException;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.state.client.StoreClient;
 import dev.kaptan.state.client.StoreEndpoints;

@@ -49,7 +49,8 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
                 config.number(ClusterSetting.PORT),
                 Stream.concat(
                                 config.mounts().stream(),
-                                Stream.ofNullable(config.path(ClusterSetting.MANIFESTS)))
+                                Stream.of(ClusterSetting.MANIFESTS, ClusterSetting.PLUGINS)
+                                        .flatMap(each -> Stream.ofNullable(config.path(each))))
                         .map(NodeContainerSpec::requireShareable)
                         .distinct()
                         .toList(),

@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.standalone.platform.FileErrors;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -33,7 +33,13 @@ public enum ClusterSetting {
     SERVICE_CIDR(
             null, "Range of Service IPs of a new cluster. LoadBalancers get the adjacent range"),
     POD_NETWORK(null, "How hosts reach each other's Pods: auto, routes or vxlan"),
-    DISABLE(null, "Built-in components to turn off: " + String.join(", ", BuiltInComponent.keys())),
+    DISABLE(
+            null,
+            "What to turn off: "
+                    + String.join(", ", BuiltInComponent.keys())
+                    + ", scheduler, kubelet, controller-manager, or a controller or plugin by"
+                    + " name"),
+    PLUGINS(null, "Directory of jars whose plugins extend the cluster"),
     MANIFESTS(null, "Directory of manifests to keep the cluster in sync with"),
     ETCD_SERVERS(null, "URLs of an external etcd to use instead of the built-in store"),
     ETCD_CAFILE(null, "CA certificate of the external etcd"),
@@ -81,7 +87,7 @@ public enum ClusterSetting {
             case POD_CIDR, SERVICE_CIDR -> "CIDR";
             case POD_NETWORK -> "MODE";
             case DISABLE -> "NAMES";
-            case MANIFESTS -> "DIR";
+            case MANIFESTS, PLUGINS -> "DIR";
             case MOUNT -> "DIRS";
             case ETCD_SERVERS -> "URLS";
             case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
@@ -119,7 +125,7 @@ public enum ClusterSetting {
      */
     String normalize(String value, Path base) {
         switch (this) {
-            case MANIFESTS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
+            case MANIFESTS, PLUGINS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
                 return base.toAbsolutePath().resolve(value).normalize().toString();
             }
             case MOUNT -> {
@@ -135,7 +141,7 @@ public enum ClusterSetting {
             case MEMORY -> MemorySize.parse(value);
             case POD_CIDR -> requirePrivateRange(value, 0);
             case SERVICE_CIDR -> requirePrivateRange(value, 1);
-            case DISABLE -> BuiltInComponent.parseAll(value);
+            case DISABLE -> require(value, "[^,]+(,[^,]+)*", "names separated by commas");
             case ENGINE, APISERVER_ADVERTISE_ADDRESS, POD_NETWORK, ETCD_SERVERS ->
                     require(value, "\\S.*", "a value");
         }

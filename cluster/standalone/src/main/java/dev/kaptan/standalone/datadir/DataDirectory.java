@@ -1,6 +1,6 @@
 package dev.kaptan.standalone.datadir;
 
-import dev.kaptan.standalone.startup.StartupException;
+import dev.kaptan.cluster.component.StartupException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.kaptan.standalone.datadir;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.linux.NativeFileDescriptor;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
 

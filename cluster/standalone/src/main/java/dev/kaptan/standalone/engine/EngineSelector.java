@@ -3,6 +3,7 @@ package dev.kaptan.standalone.engine;
 import static dev.kaptan.standalone.datadir.ClusterMetadata.EMBEDDED;
 import static dev.kaptan.standalone.datadir.ClusterMetadata.SIMULATED;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.NetworkToolsFetcher;
@@ -10,7 +11,6 @@ import dev.kaptan.standalone.datadir.ClusterMetadata;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
 import dev.kaptan.standalone.platform.Platform;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -25,6 +25,7 @@ public record JvmCommandLineBuilder(Installation installation) {
     private static final List<String> SUPERVISOR_JARS =
             List.of(
                     "kaptan-standalone",
+                    "kaptan-cluster",
                     "kaptan-api-model",
                     "kaptan-helpers",
                     "kaptan-support",

@@ -2,8 +2,10 @@ package dev.kaptan.standalone.process;
 
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.standalone.api.ApiServerLivenessCheck;
+import dev.kaptan.standalone.component.StandaloneCluster;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ListenPortChecker;
+import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.datadir.DataDirectory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
@@ -13,6 +15,7 @@ import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.pki.ClusterRootKeys;
 import dev.kaptan.standalone.platform.FileErrors;
 import dev.kaptan.standalone.startup.StopSignal;
+import dev.kaptan.standalone.store.StoreComponent;
 import dev.kaptan.standalone.store.StoreSnapshotRepository;
 import dev.kaptan.standalone.supervisor.SupervisorHeartbeatSender;
 import dev.kaptan.standalone.volumes.VolumeData;
@@ -63,7 +66,7 @@ public final class ClusterProcess {
     /**
      * Runs until {@link #stop} is called or the process receives SIGTERM or SIGINT.
      *
-     * @throws dev.kaptan.standalone.startup.StartupException if the cluster does not become ready
+     * @throws dev.kaptan.cluster.component.StartupException if the cluster does not become ready
      */
     public void run(ReadyCallback readyCallback) throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
@@ -166,8 +169,9 @@ public final class ClusterProcess {
             throws IOException, InterruptedException {
         var start = Instant.now();
         var restartReason = new AtomicReference<@Nullable RestartReason>();
-        try (var cluster = StandaloneCluster.start(options, pki)) {
-            adminClients = () -> cluster.openClient(pki.kubeconfig("kubeconfig"), "kaptan");
+        var cluster = new StandaloneCluster(ServiceSettings.of(options, pki), null);
+        try (var running = cluster.start()) {
+            adminClients = cluster::openAdminClient;
             stop.extendTimeout(cluster.stopTime());
             if (options.etcd() == null) {
                 new ExistingClusterCheck(new DataDirectoryLayout(options.dataDirectory()))
@@ -312,14 +316,15 @@ public final class ClusterProcess {
     /**
      * Runs only the store until the process is signalled to stop.
      *
-     * @throws dev.kaptan.standalone.startup.StartupException if it does not start
+     * @throws dev.kaptan.cluster.component.StartupException if it does not start
      */
     public void runStore(StoreReadyCallback readyCallback)
             throws IOException, InterruptedException {
         try (var directory = DataDirectory.open(options.dataDirectory());
                 var heartbeat = SupervisorHeartbeatSender.start(directory.path())) {
             var pki = prepare(directory);
-            try (var store = StandaloneCluster.startStore(options, pki)) {
+            var preset = new StandaloneCluster(ServiceSettings.of(options, pki), null);
+            try (var store = preset.build().start(StoreComponent.NAME)) {
                 readyCallback.onReady(options.store(pki));
                 stop.await();
             }

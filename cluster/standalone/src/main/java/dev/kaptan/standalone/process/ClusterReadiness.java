@@ -1,6 +1,9 @@
 package dev.kaptan.standalone.process;
 
 import dev.kaptan.agent.node.NetworkRulesCondition;
+import dev.kaptan.cluster.component.SimulatedNodesComponent;
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.controller.ControllerManager;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.service.RootCause;
@@ -8,7 +11,6 @@ import dev.kaptan.standalone.api.ApiClientFactory;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.startup.StartupException;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -130,7 +132,10 @@ public record ClusterReadiness(List<NodeReport> nodes) {
             Supplier<Duration> timeout,
             Consumer<String> progress)
             throws InterruptedException {
-        var names = options.nodeNames();
+        var names =
+                options.features().runs(SimulatedNodesComponent.NAME)
+                        ? options.nodeNames()
+                        : List.<String>of();
         var begin = System.nanoTime();
         var maxWait = settleTimeout(options).toNanos();
         var last = Optional.<ClusterReadiness>empty();
@@ -138,7 +143,7 @@ public record ClusterReadiness(List<NodeReport> nodes) {
         int reported = -1;
         long messages = 0;
         while (!deadline.isExceeded(reported, timeout.get())) {
-            last = poll(client, start);
+            last = poll(client, options, start);
             reported = Math.max(reported, last.map(found -> found.nodes().size()).orElse(-1));
             if ((System.nanoTime() - begin) / REPORT_INTERVAL.toNanos() > messages) {
                 messages++;
@@ -181,10 +186,13 @@ public record ClusterReadiness(List<NodeReport> nodes) {
     }
 
     /** Reads the nodes' readiness; empty while the API server is not ready. */
-    private static Optional<ClusterReadiness> poll(KubernetesClient client, Instant start) {
+    private static Optional<ClusterReadiness> poll(
+            KubernetesClient client, ClusterOptions options, Instant start) {
         try {
             return client.raw(ApiClientFactory.READYZ_PATH) == null
-                            || !hasDefaultServiceAccount(client)
+                            || (options.features()
+                                            .runs(ControllerManager.SERVICE_ACCOUNT_CONTROLLER)
+                                    && !hasDefaultServiceAccount(client))
                     ? Optional.empty()
                     : Optional.of(since(start, client.nodes().list().getItems()));
         } catch (KubernetesClientException e) {

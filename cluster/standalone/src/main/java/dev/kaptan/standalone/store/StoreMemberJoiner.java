@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.store;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.service.ProgressDeadline;
 import dev.kaptan.standalone.config.StoreMember;
@@ -7,7 +8,6 @@ import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.members.MembershipRequestException;
 import dev.kaptan.standalone.members.StoreMembershipClient;
 import dev.kaptan.standalone.members.StoreMembershipClient.Member;
-import dev.kaptan.standalone.startup.StartupException;
 import dev.kaptan.state.log.LogStatus;
 
 import org.jspecify.annotations.Nullable;

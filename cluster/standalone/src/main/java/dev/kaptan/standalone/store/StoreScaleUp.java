@@ -1,7 +1,7 @@
 package dev.kaptan.standalone.store;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.config.StoreMember;
-import dev.kaptan.standalone.startup.StartupException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLogException;

@@ -3,8 +3,8 @@ package dev.kaptan.standalone.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.kaptan.standalone.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.standalone.startup.StartupException;
+import dev.kaptan.cluster.component.StartupException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,9 +3,9 @@ package dev.kaptan.standalone.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.standalone.datadir.ClusterMetadata;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

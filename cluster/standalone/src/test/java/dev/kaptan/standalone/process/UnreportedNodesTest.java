@@ -7,10 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.config.ClusterOptions;
 import dev.kaptan.standalone.config.ServiceNetwork;
 import dev.kaptan.standalone.engine.NodeEngine;
-import dev.kaptan.standalone.startup.StartupException;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -3,8 +3,8 @@ package dev.kaptan.standalone.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.config.StoreMember;
-import dev.kaptan.standalone.startup.StartupException;
 import dev.kaptan.state.log.LogStatus;
 import dev.kaptan.state.log.MembershipException;
 import dev.kaptan.state.log.ReplicatedLogException;

@@ -1,6 +1,7 @@
 package dev.kaptan.client.boot;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.connect.RestClientMetrics;
 import dev.kaptan.client.event.EventRecorder;
@@ -8,11 +9,11 @@ import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.trace.TracingConfiguration;
 import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.service.MonotonicClock;
+import dev.kaptan.service.boot.UnknownPropertyCheck;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -28,30 +29,19 @@ import java.time.InstantSource;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClientProperties.class)
-@Import(TracingConfiguration.class)
+@Import({TracingConfiguration.class, UnknownPropertyCheck.class})
 public class ClientConfiguration {
 
     @Bean(destroyMethod = "close")
     KubernetesClient kubernetesClient(
-            ClientProperties properties,
-            ComponentIdentity component,
-            MeterRegistry registry,
-            ObjectProvider<LocalApiServer> local) {
-        var server = local.getIfAvailable();
+            ClientProperties properties, ComponentIdentity component, MeterRegistry registry) {
         return KubernetesClientFactory.open(
-                properties.credentials(),
-                component.name(),
-                new RestClientMetrics(registry),
-                server == null ? null : server.transport());
+                properties.credentials(), component.name(), new RestClientMetrics(registry));
     }
 
     @Bean(destroyMethod = "close")
-    SharedInformers informers(
-            KubernetesClient client, EventRecorder events, ObjectProvider<LocalApiServer> local) {
-        var server = local.getIfAvailable();
-        return server == null
-                ? new SharedInformers(client, events.skips())
-                : server.caches().informers(client, events.skips());
+    SharedInformers informers(KubernetesClient client, EventRecorder events) {
+        return new SharedInformers(client, events.skips());
     }
 
     @Bean(destroyMethod = "close")

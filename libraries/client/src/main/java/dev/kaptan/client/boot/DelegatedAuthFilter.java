@@ -15,13 +15,13 @@ import java.util.Locale;
  * Asks the API server to authenticate each request's bearer token and to authorize its path. The
  * health check is open to all clients.
  */
-final class DelegatedAuthFilter extends HttpFilter {
+public final class DelegatedAuthFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
     private static final String HEALTH = "/healthz";
 
     private final transient DelegatedAuthorizer access;
 
-    DelegatedAuthFilter(KubernetesClient client) {
+    public DelegatedAuthFilter(KubernetesClient client) {
         this.access = new DelegatedAuthorizer(client);
     }
 

@@ -123,7 +123,7 @@ public final class InformerCaches implements AutoCloseable {
     /**
      * Stops all caches.
      *
-     * @throws IllegalStateException if mutation detection is enabled and an object was changed
+     * @throws AssertionError if mutation detection is enabled and an object was changed
      */
     @Override
     public synchronized void close() {

@@ -55,12 +55,12 @@ final class MutationDetector {
     }
 
     /**
-     * @throws IllegalStateException if any object was changed
+     * @throws AssertionError if any object was changed
      */
     synchronized void verify() {
         hashes.forEach(this::check);
         if (!mutated.isEmpty()) {
-            throw new IllegalStateException("cached objects were modified: " + mutated);
+            throw new AssertionError("cached objects were modified: " + mutated);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.client.trace;
 
+import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.trace.OtlpTraceEndpoint;
 
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
@@ -12,7 +13,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Exports traces to the collector set in Spring Boot's OTLP endpoint property. Replaces Spring
@@ -36,14 +36,13 @@ public class TracingConfiguration {
      *
      * @param cleanups receives the action that flushes the remaining spans
      */
-    public static PodTracer tracer(
-            Environment environment, String service, Consumer<Runnable> cleanups) {
+    public static PodTracer tracer(Environment environment, String service, Cleanups cleanups) {
         var endpoint = environment.getProperty(ENDPOINT);
         if (endpoint == null || endpoint.equalsIgnoreCase("false")) {
             return PodTracer.OFF;
         }
         var tracer = open(endpoint, service);
-        cleanups.accept(tracer::close);
+        cleanups.add(tracer::close);
         return tracer;
     }
 

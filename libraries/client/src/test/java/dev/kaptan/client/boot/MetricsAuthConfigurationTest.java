@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ComponentIdentity;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 

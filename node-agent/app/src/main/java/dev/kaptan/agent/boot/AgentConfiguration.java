@@ -11,8 +11,8 @@ import dev.kaptan.agent.boot.server.KubeletApiConfiguration;
 import dev.kaptan.agent.boot.server.KubeletApiSources;
 import dev.kaptan.client.boot.ActuatorConfiguration;
 import dev.kaptan.client.boot.ClientConfiguration;
-import dev.kaptan.client.boot.ComponentIdentity;
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.client.workqueue.ControllerFactory;
@@ -51,12 +51,8 @@ import java.io.IOException;
 public class AgentConfiguration {
 
     @Bean
-    ComponentIdentity component(AgentProperties properties) {
-        return identity(properties);
-    }
-
-    static ComponentIdentity identity(AgentProperties properties) {
-        return new ComponentIdentity("kubelet", "kubelet", properties.nodeName());
+    ComponentIdentity component(AgentSettings settings) {
+        return settings.identity();
     }
 
     /**

@@ -28,7 +28,7 @@ import java.time.InstantSource;
  * @param server the API server, if it runs in this process
  * @param host the network state shared with other agents in this process, if any
  */
-record AgentContext(
+public record AgentContext(
         AgentSettings settings,
         KubernetesClient client,
         SharedInformers informers,

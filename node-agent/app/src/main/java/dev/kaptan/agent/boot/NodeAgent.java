@@ -8,6 +8,7 @@ import dev.kaptan.agent.boot.metrics.PlegMetrics;
 import dev.kaptan.agent.boot.metrics.TotalVolumesCollector;
 import dev.kaptan.agent.boot.metrics.VolumeStatsCollector;
 import dev.kaptan.agent.boot.server.KubeletApiSources;
+import dev.kaptan.agent.boot.server.LazyKubeletServer;
 import dev.kaptan.agent.eviction.EvictionManager;
 import dev.kaptan.agent.eviction.PendingEvictions;
 import dev.kaptan.agent.node.NodeInfoCollector;
@@ -24,6 +25,9 @@ import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.inprocess.InProcessEndpoint;
+
+import jakarta.servlet.http.HttpServlet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +39,7 @@ import java.util.concurrent.Executors;
 
 /**
  * A node agent without its HTTPS server, wired in plain Java. {@link AgentConfiguration} runs it as
- * a Spring Boot service, and {@link EmbeddedAgent} in the process of a standalone cluster.
+ * a Spring Boot service, and {@link #startEmbedded} in the process of a standalone cluster.
  */
 public final class NodeAgent implements AutoCloseable {
 
@@ -122,6 +126,26 @@ public final class NodeAgent implements AutoCloseable {
             cleanups.close();
             throw e;
         }
+    }
+
+    /**
+     * Starts an agent that needs no Spring context to run Pods.
+     *
+     * @param status serves {@code /healthz} and {@code /metrics}
+     * @param stop receives the actions that stop the agent
+     */
+    public static NodeAgent startEmbedded(AgentContext context, HttpServlet status, Cleanups stop)
+            throws IOException {
+        var agent = stop.own(of(context));
+        stop.add(LazyKubeletServer.listen(agent.api, status));
+        agent.loop.start();
+        stop.add(agent.loop::stop);
+        return agent;
+    }
+
+    /** Returns the part of the kubelet API that the API server calls without a connection. */
+    public InProcessEndpoint endpoint() {
+        return api.endpoint();
     }
 
     private boolean isInRuntime(String uid) {

@@ -28,7 +28,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /** The range from which each node takes a /24 for its Pods. */
     public static final String POD_RANGE = "10.244.0.0/14";
 
-    private static final int MAX_NODES = 1024;
+    public static final int MAX_NODES = 1024;
 
     /** The resources that a Pod may have to wait for. */
     private static final List<String> REFERENCED =

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.boot.config;
 
+import dev.kaptan.client.connect.ComponentIdentity;
+
 /** All settings of a node agent. */
 public record AgentSettings(
         AgentProperties agent,
@@ -7,4 +9,9 @@ public record AgentSettings(
         ShutdownProperties shutdown,
         CsiProperties csi,
         CdiProperties cdi,
-        ServiceProxyProperties serviceProxy) {}
+        ServiceProxyProperties serviceProxy) {
+
+    public ComponentIdentity identity() {
+        return new ComponentIdentity("kubelet", "kubelet", agent.nodeName());
+    }
+}

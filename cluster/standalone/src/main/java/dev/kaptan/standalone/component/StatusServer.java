@@ -1,4 +1,4 @@
-package dev.kaptan.client.boot;
+package dev.kaptan.standalone.component;
 
 import dev.kaptan.service.http.CloseAllOnStopConnector;
 import dev.kaptan.service.http.RequestThreadPools;
@@ -17,14 +17,13 @@ import org.eclipse.jetty.util.component.LifeCycle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
-import java.util.List;
 
 /** Serves {@code /healthz} and {@code /metrics} on a port of their own. */
 final class StatusServer implements AutoCloseable {
 
     private final Server server = new Server(RequestThreadPools.unbounded("http"));
 
-    StatusServer(InetSocketAddress address, HttpServlet status, List<Filter> filters)
+    StatusServer(InetSocketAddress address, HttpServlet status, Filter authorization)
             throws IOException {
         var http = new HttpConfiguration();
         http.setSendServerVersion(false);
@@ -34,8 +33,7 @@ final class StatusServer implements AutoCloseable {
         server.addConnector(connector);
         TcpKeepAlive.install(server);
         var context = new ServletContextHandler();
-        filters.forEach(
-                filter -> context.addFilter(filter, "/*", EnumSet.of(DispatcherType.REQUEST)));
+        context.addFilter(authorization, "/*", EnumSet.of(DispatcherType.REQUEST));
         context.addServlet(status, "/");
         server.setHandler(context);
         connector.open();

@@ -1,10 +1,13 @@
 package dev.kaptan.standalone.store;
 
 import dev.kaptan.api.engine.storage.KeyValueStore;
-import dev.kaptan.client.boot.EmbeddedService;
+import dev.kaptan.cluster.component.Component;
+import dev.kaptan.cluster.component.ComponentManager;
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.CpuQuota;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
+import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.config.StoreMember;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.datadir.ClusterSetting;
@@ -14,9 +17,10 @@ import dev.kaptan.standalone.datadir.DataDirectoryMarker;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 import dev.kaptan.standalone.members.StoreMembershipClient;
-import dev.kaptan.standalone.startup.StartupException;
+import dev.kaptan.standalone.metrics.ServiceMetrics;
 import dev.kaptan.standalone.supervisor.StartupProgressReporter;
 import dev.kaptan.state.EmbeddedMember;
+import dev.kaptan.state.StateProperties;
 import dev.kaptan.state.grpc.LocalClient;
 import dev.kaptan.state.node.StateNode;
 
@@ -31,32 +35,84 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Starts the store members. It restarts an existing store, creates a new one, or scales a single
  * member up to several.
  */
-public final class StoreStarter {
+public final class StoreComponent implements Component {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreStarter.class);
+    public static final String NAME = "state-service";
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreComponent.class);
     private static final Duration TIMEOUT = CpuQuota.stretch(Duration.ofSeconds(60));
 
     private final ClusterOptions options;
-    private final ComponentArguments arguments;
+    private final ServiceSettings settings;
+    private final List<StateNode> running = new CopyOnWriteArrayList<>();
     private final StoreTopology topology;
     private final CompletableFuture<LocalClient> local = new CompletableFuture<>();
 
-    public StoreStarter(ClusterOptions options, ComponentArguments arguments) {
-        this.options = options;
-        this.arguments = arguments;
+    public StoreComponent(ServiceSettings settings) {
+        this.options = settings.options();
+        this.settings = settings;
         this.topology = new StoreTopology(options.dataDirectory());
     }
 
-    /** Returns the desired members. */
-    public List<StoreMember> members() {
-        return options.storeMembers();
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /**
+     * Returns whether the start adds members to an existing store, which takes long.
+     *
+     * @throws StartupException as {@link #needsScaleUp} does
+     */
+    public boolean changesMembers() {
+        return pendingJoin() != null || needsScaleUp();
+    }
+
+    @Override
+    public void start(Cleanups stop) throws IOException {
+        var plane = pendingJoin();
+        if (plane != null) {
+            join(plane, stop);
+        } else if (needsScaleUp()) {
+            scaleUp(stop);
+        } else {
+            // Several members start concurrently, because each waits for a quorum.
+            var members =
+                    stop.own(
+                            new ComponentManager(
+                                    options.storeMembers().stream().map(this::component).toList()));
+            members.start(members.names());
+        }
+    }
+
+    private Component component(StoreMember member) {
+        return new Component() {
+            @Override
+            public String name() {
+                return options.stateMembers() == 1 ? NAME : NAME + " " + member.name();
+            }
+
+            @Override
+            public void start(Cleanups stop) {
+                var node =
+                        startMember(
+                                () -> settings.state(member, options.storeMembers(), false), stop);
+                NoSpaceAlarmDisarmer.disarmIfBelowQuota(node);
+            }
+        };
+    }
+
+    /** Returns the members that run in this process. */
+    public List<StateNode> running() {
+        return List.copyOf(running);
     }
 
     /**
@@ -66,7 +122,7 @@ public final class StoreStarter {
      * @throws StartupException if the store has several members but not the desired number, or if
      *     the members' ports would change
      */
-    public boolean needsScaleUp() {
+    boolean needsScaleUp() {
         int recorded = topology.recorded();
         if (recorded == 0) {
             topology.record(options.stateMembers(), options.port());
@@ -111,9 +167,6 @@ public final class StoreStarter {
         }
     }
 
-    /** A running member. */
-    public record RunningMember(StateNode node, EmbeddedService service) {}
-
     /**
      * Returns the factory of the API server's store, or null if there are several members, which
      * the API server reaches over the network so that it can fail over.
@@ -127,12 +180,6 @@ public final class StoreStarter {
                                 Clock.systemUTC(),
                                 meters)
                 : null;
-    }
-
-    public RunningMember start(StoreMember member) {
-        var started = startMember(arguments.state(member, members(), false));
-        NoSpaceAlarmDisarmer.disarmIfBelowQuota(started.node());
-        return started;
     }
 
     /**
@@ -152,63 +199,49 @@ public final class StoreStarter {
         }
     }
 
-    private RunningMember startMember(String... properties) {
-        var node = new CompletableFuture<StateNode>();
-        var service = EmbeddedService.start(parts -> node.complete(assemble(parts)), properties);
-        return new RunningMember(node.join(), service);
-    }
-
-    private StateNode assemble(EmbeddedService service) throws IOException {
-        var member = openMember(service);
-        service.onClose(member::close);
-
-        return member.node();
+    private StateNode startMember(Supplier<StateProperties> properties, Cleanups stop) {
+        var node = stop.own(openMember(properties, stop.own(new ServiceMetrics()))).node();
+        running.add(node);
+        stop.add(() -> running.remove(node));
+        return node;
     }
 
     /**
      * Returns the control plane configuration if this host has yet to join its store; otherwise
      * null.
      */
-    public @Nullable ControlPlaneConfig pendingJoin() {
+    private @Nullable ControlPlaneConfig pendingJoin() {
         var plane = options.controlPlane();
         return plane != null && plane.joining() ? plane : null;
     }
 
-    /**
-     * Starts the member and joins it to the store. The member is passed to {@code running} as soon
-     * as it starts.
-     */
-    public void join(ControlPlaneConfig plane, Consumer<RunningMember> running) throws IOException {
-        var own = members().getFirst();
+    /** Starts the member and joins it to the store. */
+    private void join(ControlPlaneConfig plane, Cleanups stop) throws IOException {
+        var own = options.storeMembers().getFirst();
         var join = new StoreMemberJoiner(plane, own);
         String cluster;
         try (var others =
-                new StoreMembershipClient(ClusterOptions.store(plane.others(), arguments.pki()))) {
+                new StoreMembershipClient(ClusterOptions.store(plane.others(), settings.pki()))) {
             cluster = join.addMember(others, topology.recorded() > 0);
         }
-        var started = startMember(arguments.state(own, cluster, true));
-        running.accept(started);
-        var store = started.node().store();
+        var store = startMember(() -> settings.state(own, cluster, true), stop).store();
         join.awaitPromotion(
                 store::status, new DataDirectoryLayout(options.dataDirectory())::storeBytes);
         topology.record(1, options.port());
         plane.joined(plane.others()).write(options.dataDirectory());
     }
 
-    /**
-     * Starts the existing member and adds the others one at a time. Each is passed to {@code
-     * running} as soon as it starts.
-     */
-    public void scaleUp(Consumer<RunningMember> running) {
-        var members = members();
+    /** Starts the existing member and adds the others one at a time. */
+    private void scaleUp(Cleanups stop) {
+        var members = options.storeMembers();
         LOG.info(
                 "Scaling up the store in {} from one member to {}",
                 options.dataDirectory(),
                 members.size());
         saveMemberCount();
-        var first = startMember(arguments.state(members.getFirst(), List.of(), false));
-        running.accept(first);
-        var store = first.node().store();
+        var store =
+                startMember(() -> settings.state(members.getFirst(), List.of(), false), stop)
+                        .store();
         var storeScaleUp =
                 new StoreScaleUp(
                         store::status,
@@ -218,18 +251,21 @@ public final class StoreStarter {
         for (int i = 1; i < members.size(); i++) {
             var member = members.get(i);
             storeScaleUp.add(member);
-            running.accept(startMember(arguments.state(member, members.subList(0, i + 1), true)));
+            var cluster = members.subList(0, i + 1);
+            startMember(() -> settings.state(member, cluster, true), stop);
             storeScaleUp.awaitVoters(i + 1);
         }
         topology.record(members.size(), options.port());
     }
 
-    private EmbeddedMember openMember(EmbeddedService service) {
+    private EmbeddedMember openMember(
+            Supplier<StateProperties> properties, ServiceMetrics metrics) {
         try {
             return new EmbeddedMember(
-                    service.environment(),
-                    service.meters(),
-                    service::scrape,
+                    properties,
+                    settings.environment(),
+                    metrics.meters(),
+                    metrics::scrape,
                     new StartupProgressReporter(options.dataDirectory())::report,
                     local::complete);
         } catch (IllegalStateException e) {

@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.startup;
+package dev.kaptan.cluster.component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.kaptan.standalone.startup;
+package dev.kaptan.cluster.component;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,13 +3,13 @@ package dev.kaptan.standalone.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.cluster.component.StartupException;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.config.ComponentArguments;
 import dev.kaptan.standalone.config.ServiceNetwork;
+import dev.kaptan.standalone.config.ServiceSettings;
 import dev.kaptan.standalone.config.StoreTopology;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.ClusterPki;
-import dev.kaptan.standalone.startup.StartupException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,15 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 
-class StoreStarterTest {
+class StoreComponentTest {
 
     private @TempDir Path directory;
 
-    private StoreStarter start(int members) {
+    private StoreComponent start(int members) {
         return start(members, 6443);
     }
 
-    private StoreStarter start(int members, int port) {
+    private StoreComponent start(int members, int port) {
         var options =
                 new ClusterOptions(
                         directory,
@@ -38,9 +38,8 @@ class StoreStarterTest {
                         new NodeEngine.Docker("unused"),
                         ServiceNetwork.DEFAULT,
                         null);
-        return new StoreStarter(
-                options,
-                new ComponentArguments(options, new ClusterPki(directory, Clock.systemUTC())));
+        return new StoreComponent(
+                ServiceSettings.of(options, new ClusterPki(directory, Clock.systemUTC())));
     }
 
     private void createExistingStore() throws IOException {

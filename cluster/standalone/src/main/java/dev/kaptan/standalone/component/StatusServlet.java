@@ -1,4 +1,4 @@
-package dev.kaptan.client.boot;
+package dev.kaptan.standalone.component;
 
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
@@ -6,26 +6,26 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.json.JsonWriter;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Serves {@code /healthz} and {@code /metrics} in the formats of Spring Boot's Actuator. */
 final class StatusServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Supplier<InProcessEndpoint.Response> health;
+    private final transient Supplier<List<String>> waitingFor;
     private final transient Supplier<String> metrics;
 
-    StatusServlet(Supplier<InProcessEndpoint.Response> health, Supplier<String> metrics) {
-        this.health = health;
+    /**
+     * @param waitingFor returns the informers that have not synced
+     */
+    StatusServlet(Supplier<List<String>> waitingFor, Supplier<String> metrics) {
+        this.waitingFor = waitingFor;
         this.metrics = metrics;
     }
 
@@ -34,7 +34,7 @@ final class StatusServlet extends HttpServlet {
             throws IOException {
         var result =
                 switch (request.getRequestURI()) {
-                    case "/healthz" -> health.get();
+                    case "/healthz" -> health();
                     case "/metrics" ->
                             new InProcessEndpoint.Response(
                                     HttpServletResponse.SC_OK,
@@ -48,24 +48,17 @@ final class StatusServlet extends HttpServlet {
         response.getOutputStream().write(result.body());
     }
 
-    static InProcessEndpoint.Response health(Map<String, HealthIndicator> indicators) {
-        var components = new TreeMap<String, Object>();
-        boolean up = true;
-        for (var indicator : indicators.entrySet()) {
-            var result = Objects.requireNonNull(indicator.getValue().health());
-            components.put(
-                    indicator.getKey(),
-                    Map.of("status", result.getStatus().getCode(), "details", result.getDetails()));
-            up &= result.getStatus().equals(Status.UP);
-        }
+    InProcessEndpoint.Response health() {
+        var unsynced = waitingFor.get();
+        boolean up = unsynced.isEmpty();
         var body =
                 JsonWriter.standard()
                         .writeToString(
                                 Map.of(
                                         "status",
-                                        (up ? Status.UP : Status.DOWN).getCode(),
-                                        "components",
-                                        components));
+                                        up ? "UP" : "DOWN",
+                                        "details",
+                                        Map.of("waitingFor", unsynced)));
         return new InProcessEndpoint.Response(
                 up ? HttpServletResponse.SC_OK : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
                 "application/json",

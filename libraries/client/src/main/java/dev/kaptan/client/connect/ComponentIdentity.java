@@ -1,4 +1,4 @@
-package dev.kaptan.client.boot;
+package dev.kaptan.client.connect;
 
 import java.util.Objects;
 

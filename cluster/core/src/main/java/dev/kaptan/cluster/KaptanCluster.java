@@ -1,0 +1,179 @@
+package dev.kaptan.cluster;
+
+import dev.kaptan.cluster.component.Backend;
+import dev.kaptan.cluster.component.Component;
+import dev.kaptan.cluster.component.ComponentManager;
+import dev.kaptan.cluster.component.ComponentSelection;
+import dev.kaptan.cluster.component.StartupException;
+import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.service.CpuQuota;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A Kubernetes cluster inside this JVM: an API server, controllers, a scheduler and nodes. {@code
+ * kaptan up}, {@code kaptan envtest}, {@code @KaptanTest} and the Spring Boot starter are presets
+ * of it. Thread-safe.
+ *
+ * <pre>{@code
+ * try (var cluster = KaptanCluster.builder().inMemory().simulatedNodes(3)
+ *         .admission(new RequireOwnerLabel()).start()) {
+ *     cluster.client().apps().deployments().load("web.yaml").create();
+ * }
+ * }</pre>
+ */
+public final class KaptanCluster implements AutoCloseable {
+
+    /** The name of the component that serves the API. */
+    public static final String API_SERVER = Backend.API_SERVER;
+
+    private static final Duration READY_TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(2));
+    private static final Duration READY_POLL_INTERVAL = Duration.ofMillis(2);
+
+    private final Backend backend;
+    private final ComponentSelection selection;
+    private final ComponentManager components;
+    private @Nullable KubernetesClient client;
+
+    KaptanCluster(Backend backend, ComponentSelection selection, List<Component> components) {
+        this.backend = backend;
+        this.selection = selection;
+        this.components = new ComponentManager(components);
+    }
+
+    /** Returns a builder with the default settings. */
+    public static ClusterBuilder builder() {
+        return new ClusterBuilder();
+    }
+
+    /** Returns the names of the components that are enabled, each after those that it needs. */
+    public List<String> components() {
+        return components.names();
+    }
+
+    /**
+     * Starts the named components concurrently, or all if none is named, unless they are running.
+     * They may not be ready yet when this returns.
+     *
+     * @throws IllegalArgumentException if a name is not among {@link #components}
+     * @throws IllegalStateException if the cluster is closed
+     * @throws StartupException if a component fails to start; the cluster is then closed
+     */
+    public KaptanCluster start(String... names) {
+        try {
+            components.start(names.length == 0 ? components() : List.of(names));
+            return this;
+        } catch (StartupException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /**
+     * Stops the named components, until {@link #start} names them. The API server of a cluster in
+     * memory keeps its objects meanwhile.
+     *
+     * @throws IllegalArgumentException if a name is not among {@link #components}
+     */
+    public void stop(String... names) {
+        components.stop(List.of(names));
+    }
+
+    /** Returns the components that are not running or have not become ready since their start. */
+    public List<String> unready() {
+        return components.unready();
+    }
+
+    /**
+     * Waits until all components are ready, and the {@code default} namespace accepts Pods.
+     *
+     * @throws StartupException after two minutes, or if the thread is interrupted; the cluster is
+     *     then closed
+     */
+    public KaptanCluster awaitReady() {
+        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        try {
+            for (var pending = pending(); !pending.isEmpty(); pending = pending()) {
+                if (System.nanoTime() - end > 0) {
+                    close();
+                    throw new StartupException(
+                            "the cluster was not ready after %d s; it waited for: %s"
+                                    .formatted(
+                                            READY_TIMEOUT.toSeconds(), String.join(", ", pending)),
+                            null);
+                }
+                Thread.sleep(READY_POLL_INTERVAL);
+            }
+            return this;
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new StartupException("interrupted while starting", e);
+        }
+    }
+
+    private List<String> pending() {
+        var unready = unready();
+        if (!unready.isEmpty() || !selection.runs(ControllerManager.SERVICE_ACCOUNT_CONTROLLER)) {
+            return unready;
+        }
+        try {
+            return client().serviceAccounts().inNamespace("default").withName("default").get()
+                            == null
+                    ? List.of("the ServiceAccount default/default")
+                    : List.of();
+        } catch (KubernetesClientException e) {
+            return List.of(API_SERVER + " (" + e.getMessage() + ")");
+        }
+    }
+
+    /**
+     * Returns the parts of the running components that have work to do now, such as the names of
+     * controllers. An empty list says nothing about requests and timers that are under way.
+     */
+    public List<String> busy() {
+        return components.running().stream()
+                .flatMap(each -> each.busy().stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns a client of the administrator, which calls the API server without a connection. It is
+     * closed with the cluster.
+     */
+    public synchronized KubernetesClient client() {
+        if (client == null) {
+            client = backend.openAdminClient();
+        }
+        return client;
+    }
+
+    /**
+     * Returns a kubeconfig with the administrator's credentials, for kubectl and other processes.
+     *
+     * @throws IOException if the API server cannot listen on its port
+     */
+    public String kubeconfig() throws IOException {
+        return backend.kubeconfig();
+    }
+
+    /** Stops all components, the API server last. */
+    @Override
+    public void close() {
+        try (components) {
+            synchronized (this) {
+                if (client != null) {
+                    client.close();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.kaptan.cluster.component;
+
+import dev.kaptan.controller.ControllerManager;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.service.Cleanups;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Runs the built-in controllers and those of plugins. */
+public final class ControllerManagerComponent implements Component {
+
+    public static final String NAME = "controller-manager";
+
+    private record Running(
+            ControllerManager manager, ComponentClients.Connection connection, boolean elected) {}
+
+    private final Backend backend;
+    private final ComponentClients clients;
+    private final Set<String> disabled;
+    private final Plugins plugins;
+    private volatile @Nullable Running running;
+
+    /**
+     * @param disabled controllers that do not run, in addition to those that the backend turns off
+     */
+    public ControllerManagerComponent(
+            Backend backend, ComponentClients clients, Set<String> disabled, Plugins plugins) {
+        this.backend = backend;
+        this.clients = clients;
+        this.disabled = disabled;
+        this.plugins = plugins;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public void start(Cleanups stop) throws IOException {
+        var setup = backend.controllerManager();
+        var connection =
+                clients.connect(ControllerManager.IDENTITY, setup.telemetry().meters(), stop);
+        var manager =
+                stop.own(
+                        new ControllerManager(
+                                setup.settings().without(disabled).with(plugins),
+                                setup.election(),
+                                connection.client(),
+                                connection::newInformers,
+                                connection.queues(),
+                                connection.events(),
+                                backend.clock()));
+        manager.start();
+        setup.telemetry().publish(manager::unsynced, connection.client(), stop);
+        running = new Running(manager, connection, setup.election() != null);
+    }
+
+    /** A standby is ready, although it runs no controllers. */
+    @Override
+    public boolean isReady() {
+        var current = Objects.requireNonNull(running);
+        return current.manager().isPastListing()
+                || (current.elected() && !current.manager().isLeader());
+    }
+
+    @Override
+    public List<String> busy() {
+        return isReady()
+                ? Objects.requireNonNull(running).connection().busy()
+                : List.of("informers");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.kaptan.cluster.component;
+
+import dev.kaptan.agent.simulated.PodScript;
+import dev.kaptan.agent.simulated.SimulatedNodes;
+import dev.kaptan.agent.simulated.SimulationContext;
+import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ComponentIdentity;
+import dev.kaptan.service.Cleanups;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** Registers the Nodes {@code node-1} to {@code node-N}, and simulates their Pods (ADR 60). */
+public final class SimulatedNodesComponent implements Component {
+
+    public static final String NAME = "kubelet";
+
+    private static final ComponentIdentity IDENTITY = new ComponentIdentity(NAME, NAME, "");
+
+    private record Running(
+            SimulatedNodes nodes,
+            SharedInformers informers,
+            ComponentClients.Connection connection) {}
+
+    private final ComponentClients clients;
+    private final Clock clock;
+    private final List<String> names;
+    private final @Nullable PodScript script;
+    private volatile @Nullable Running running;
+
+    /**
+     * @param script what the containers do; null leaves the Pods that are bound to the Nodes
+     *     pending
+     */
+    public SimulatedNodesComponent(
+            ComponentClients clients, Clock clock, int count, @Nullable PodScript script) {
+        this.clients = clients;
+        this.clock = clock;
+        this.names = IntStream.rangeClosed(1, count).mapToObj(number -> "node-" + number).toList();
+        this.script = script;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public void start(Cleanups stop) {
+        var connection = clients.connect(IDENTITY, Telemetry.none().meters(), stop);
+        var informers = connection.newInformers();
+        var context =
+                new SimulationContext(
+                        connection.client(),
+                        connection.events(),
+                        Objects.requireNonNullElse(script, PodScript.NONE),
+                        clock,
+                        connection.queues().delayer());
+        var nodes = stop.own(new SimulatedNodes(names, Map.of(), informers, context));
+        stop.add(informers);
+        nodes.register(true);
+        if (script != null) {
+            nodes.runPods();
+        }
+        informers.start();
+        running = new Running(nodes, informers, connection);
+    }
+
+    /**
+     * @throws IllegalStateException if the component has not started
+     */
+    public SimulatedNodes nodes() {
+        var current = running;
+        if (current == null) {
+            throw new IllegalStateException("no nodes are running");
+        }
+        return current.nodes();
+    }
+
+    @Override
+    public boolean isReady() {
+        return Objects.requireNonNull(running).informers().isPastListing();
+    }
+
+    @Override
+    public List<String> busy() {
+        var current = Objects.requireNonNull(running);
+        if (!isReady()) {
+            return List.of("informers");
+        }
+        return current.nodes().isIdle() ? current.connection().busy() : List.of(NAME);
+    }
+}
