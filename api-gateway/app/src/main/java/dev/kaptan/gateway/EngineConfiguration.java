@@ -30,7 +30,6 @@ import org.springframework.context.annotation.Configuration;
 
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.List;
 
 /** Spring configuration for the API engine and its store. */
 @Configuration(proxyBeanMethods = false)
@@ -142,7 +141,6 @@ class EngineConfiguration {
                 new AdmissionConfig(
                         properties.enabledAdmissionPlugins(),
                         properties.disabledAdmissionPlugins(),
-                        List.of(),
                         properties.podSecurity().config()),
                 webhooks,
                 usage,

@@ -116,8 +116,7 @@ final class ApiServerFlags {
 
     InMemoryServerSettings settings(Clock clock) {
         var admission =
-                new AdmissionConfig(
-                        enabledPlugins, disabledPlugins, List.of(), PodSecurityConfig.PRIVILEGED);
+                new AdmissionConfig(enabledPlugins, disabledPlugins, PodSecurityConfig.PRIVILEGED);
         var signing = PemFiles.privateKey(signingKey);
         var keys = new ServiceAccountKeys(signing, publicKey(signing), issuers.getFirst());
         return new InMemoryServerSettings(

@@ -27,6 +27,8 @@ import dev.kaptan.api.engine.admission.certificate.PodCertificateVerifier;
 import dev.kaptan.api.engine.admission.device.DeviceRequestAdmission;
 import dev.kaptan.api.engine.admission.device.DeviceTaintTimeDefaulter;
 import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
+import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
+import dev.kaptan.api.engine.admission.mutation.GuardedAdmission;
 import dev.kaptan.api.engine.admission.policy.MutatingPolicyAdmission;
 import dev.kaptan.api.engine.admission.policy.ValidatingPolicyAdmission;
 import dev.kaptan.api.engine.admission.quota.ResourceQuotaAdmission;
@@ -37,8 +39,8 @@ import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authentication.token.BootstrapTokenAuthenticator;
 import dev.kaptan.api.engine.authentication.token.ServiceAccountTokenService;
 import dev.kaptan.api.engine.authentication.token.TokenKeys;
+import dev.kaptan.api.engine.authorization.AddedAuthorizers;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
-import dev.kaptan.api.engine.authorization.UnionAuthorizer;
 import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
@@ -150,7 +152,8 @@ final class ApiServerEngine implements ApiServer {
         this.roles = new RbacAuthorizer(resources);
         this.flows = new FlowRulesCache(resources);
         var nodes = new NodeAuthorizer(resources, request -> roles.allows("system:node", request));
-        this.authorizer = new UnionAuthorizer(config.authorizers().of(nodes, roles));
+        this.authorizer =
+                AddedAuthorizers.around(config.authorizers().of(nodes, roles), config.plugins());
         var keys = config.serviceAccounts();
         var tokenKeys = new TokenKeys(keys.signing(), keys.verification());
         this.tokens =
@@ -160,7 +163,8 @@ final class ApiServerEngine implements ApiServer {
                         List.of(
                                 withServerAudience(
                                         new BootstrapTokenAuthenticator(resources, config.clock())),
-                                tokens));
+                                tokens,
+                                withServerAudience(TokenAuthenticators.added(config.plugins()))));
         this.issuer = new OidcDiscoveryHandler(tokenKeys, keys.issuer());
         this.range = ServiceIpRange.parse(config.serviceCidr());
         this.services = services(config, resources, range);
@@ -185,6 +189,7 @@ final class ApiServerEngine implements ApiServer {
                         config.advertiseAddress(),
                         config.advertisePort(),
                         config.hostLocal(),
+                        config.plugins(),
                         config.clock());
         this.aggregation =
                 new ApiAggregator(
@@ -302,7 +307,7 @@ final class ApiServerEngine implements ApiServer {
                         config.webhooks(),
                         config.random(),
                         () -> serving);
-        return AdmissionChain.of(
+        return new AdmissionChain(
                 config.admission(),
                 List.of(
                         new NamespaceLifecycle(resources, config.clock()),
@@ -323,7 +328,16 @@ final class ApiServerEngine implements ApiServer {
                         new CertificateSigning(authorizer),
                         new ClusterTrustBundleAttest(authorizer),
                         new CertificateSubjectRestriction(),
-                        new DefaultIngressClass(resources),
+                        new DefaultIngressClass(resources)),
+                builtIn ->
+                        GuardedAdmission.of(
+                                config.plugins(),
+                                builtIn,
+                                request ->
+                                        new AdmissionMatchContext(
+                                                request, registry.current(), authorizer),
+                                () -> serving),
+                List.of(
                         new MutatingPolicyAdmission(registry, authorizer, () -> serving),
                         new MutatingAdmissionWebhook(registry, authorizer, hooks),
                         new ValidatingPolicyAdmission(registry, authorizer, () -> serving),

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Clock;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -35,8 +34,7 @@ class DeviceRequestAdmissionTest {
             new TestServer(
                     clock,
                     new InMemoryKeyValueStore(clock),
-                    new AdmissionConfig(
-                            Set.of(), Set.of(), List.of(), PodSecurityConfig.PRIVILEGED));
+                    new AdmissionConfig(Set.of(), Set.of(), PodSecurityConfig.PRIVILEGED));
 
     @AfterEach
     void close() {

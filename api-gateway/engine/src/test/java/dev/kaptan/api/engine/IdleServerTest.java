@@ -2,18 +2,14 @@ package dev.kaptan.api.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.time.Clock;
-import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,7 +20,7 @@ class IdleServerTest {
     private static final String LEVELS =
             "/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations";
 
-    private record UpdateRecordingPlugin(Queue<String> updated) implements AdmissionPlugin {
+    private record UpdateRecordingPlugin(Queue<String> updated) implements MutatingAdmissionPlugin {
 
         @Override
         public boolean handles(Operation operation) {
@@ -33,7 +29,7 @@ class IdleServerTest {
 
         @Override
         public void mutate(AdmissionRequest request) {
-            updated.add(request.resource().kind().plural());
+            updated.add(request.resource().resource());
         }
     }
 
@@ -42,9 +38,8 @@ class IdleServerTest {
     @Timeout(60)
     void admissionIsNotInvokedForUnchangedObjects() throws InterruptedException {
         var updated = new ConcurrentLinkedQueue<String>();
-        var admission = new AdmissionConfig(Set.of(), List.of(new UpdateRecordingPlugin(updated)));
-        var clock = Clock.systemUTC();
-        try (var cluster = new TestServer(clock, new InMemoryKeyValueStore(clock), admission)) {
+
+        try (var cluster = new TestServer(Set.of(), new UpdateRecordingPlugin(updated))) {
             int all = cluster.get(LEVELS).path("items").size();
             cluster.delete(LEVELS);
             // The server syncs the endpoints before it recreates these.

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.NodeRestriction;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.authorization.PermissionChecker;
@@ -19,6 +18,7 @@ import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
@@ -296,7 +296,7 @@ class NodeAccessTest {
         var user = Json.text(input, "user").isEmpty() ? N1.name() : Json.text(input, "user");
         var name = Json.text(input, "name");
         var request =
-                new AdmissionRequest(
+                new AdmissionAttributes(
                         Operation.valueOf(
                                 Json.text(input, "op").toUpperCase(java.util.Locale.ROOT)),
                         resource,

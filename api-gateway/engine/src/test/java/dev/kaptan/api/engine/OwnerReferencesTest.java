@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.time.Clock;
-import java.util.List;
 import java.util.Set;
 
 /** Tests who may set owner references and block an owner's deletion. */
@@ -40,7 +39,7 @@ class OwnerReferencesTest {
         return new TestServer(
                 clock,
                 new InMemoryKeyValueStore(clock),
-                new AdmissionConfig(enabled, Set.of(), List.of(), PodSecurityConfig.PRIVILEGED));
+                new AdmissionConfig(enabled, Set.of(), PodSecurityConfig.PRIVILEGED));
     }
 
     @AfterEach
@@ -105,10 +104,7 @@ class OwnerReferencesTest {
         }
         assertThatThrownBy(() ->
                         new AdmissionConfig(
-                                Set.of(PLUGIN),
-                                Set.of(PLUGIN),
-                                List.of(),
-                                PodSecurityConfig.PRIVILEGED))
+                                Set.of(PLUGIN), Set.of(PLUGIN), PodSecurityConfig.PRIVILEGED))
                 .hasMessageContaining("cannot be both enabled and disabled");
         assertThatThrownBy(() -> server(Set.of("Unicorn")))
                 .hasMessageContaining("cannot enable unknown admission plugin Unicorn");

@@ -5,21 +5,19 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kaptan.api.engine.admission.AdmissionConfig;
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
-import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,16 +35,17 @@ class PipelineTest {
      * Reserves one unit and adds a warning for each ConfigMap, and rejects those labelled for
      * rejection.
      */
-    private static final class Quota implements AdmissionPlugin {
+    private static final class Quota implements ValidatingAdmissionPlugin {
         final AtomicInteger used = new AtomicInteger();
         final ConcurrentLinkedQueue<ObjectNode> seen = new ConcurrentLinkedQueue<>();
 
         @Override
-        public void validate(AdmissionRequest request) {
+        public void validate(AdmissionRequest view) {
+            var request = AdmissionAttributes.of(view);
             if (request.object() != null && request.isFor("", "services")) {
                 seen.add(request.object().deepCopy());
             }
-            if (!request.isFor("", "configmaps") || request.old() != null) {
+            if (!request.isFor("", "configmaps") || request.oldObject() != null) {
                 return;
             }
             request.warn("one more");
@@ -71,9 +70,7 @@ class PipelineTest {
     private final TestServer cluster = server(Set.of("ServiceAccount"));
 
     private TestServer server(Set<String> disabled) {
-        Clock clock = Clock.systemUTC();
-        var admission = new AdmissionConfig(disabled, List.of(quota));
-        return new TestServer(clock, new InMemoryKeyValueStore(clock), admission);
+        return new TestServer(disabled, quota);
     }
 
     @AfterEach

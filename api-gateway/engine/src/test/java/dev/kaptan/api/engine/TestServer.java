@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.ApiServerConfig.PortRange;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
@@ -21,6 +22,7 @@ import dev.kaptan.api.engine.webhook.WebhookCaller;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
 
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -105,7 +108,8 @@ final class TestServer implements AutoCloseable {
                 webhooks,
                 usage,
                 extensions,
-                KubernetesRelease.DEFAULT);
+                KubernetesRelease.DEFAULT,
+                Plugins.NONE);
     }
 
     /** Creates a server that encrypts objects at rest. */
@@ -118,7 +122,8 @@ final class TestServer implements AutoCloseable {
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
                 AggregationConfig.NONE,
-                KubernetesRelease.DEFAULT);
+                KubernetesRelease.DEFAULT,
+                Plugins.NONE);
     }
 
     TestServer(KubernetesRelease release) {
@@ -134,7 +139,22 @@ final class TestServer implements AutoCloseable {
                 WebhookCaller.NONE,
                 KubeletStatsReader.NONE,
                 AggregationConfig.NONE,
-                release);
+                release,
+                Plugins.NONE);
+    }
+
+    /** Creates a server with added plugins. */
+    TestServer(Set<String> disabledAdmission, Plugin... plugins) {
+        this(
+                Clock.systemUTC(),
+                new InMemoryKeyValueStore(Clock.systemUTC()),
+                ValueTransformer.PLAIN,
+                new AdmissionConfig(Set.of(), disabledAdmission, PodSecurityConfig.PRIVILEGED),
+                WebhookCaller.NONE,
+                KubeletStatsReader.NONE,
+                AggregationConfig.NONE,
+                KubernetesRelease.DEFAULT,
+                Plugins.of(plugins));
     }
 
     private static List<ComponentHealthReader.ComponentCheckResult> components() {
@@ -152,7 +172,8 @@ final class TestServer implements AutoCloseable {
             WebhookCaller webhooks,
             KubeletStatsReader usage,
             AggregationConfig extensions,
-            KubernetesRelease release) {
+            KubernetesRelease release,
+            Plugins plugins) {
         this.store = store;
         KeyPair keys = keys();
         this.server =
@@ -179,7 +200,7 @@ final class TestServer implements AutoCloseable {
                                 TestServer::components,
                                 extensions,
                                 release,
-                                Plugins.NONE));
+                                plugins));
         awaitReadiness();
     }
 

@@ -1,41 +1,56 @@
 package dev.kaptan.api.engine.admission;
 
-import java.util.ArrayList;
+import dev.kaptan.plugin.admission.AdmissionPlugin;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs the admission plugins in order; the first rejection ends the request. */
 public final class AdmissionChain {
 
-    private final List<AdmissionPlugin> plugins;
-
-    public AdmissionChain(List<AdmissionPlugin> plugins) {
-        this.plugins = List.copyOf(plugins);
-    }
+    private final List<MutatingAdmissionPlugin> mutating;
+    private final List<ValidatingAdmissionPlugin> validating;
 
     /**
      * Builds the chain from the configuration.
      *
-     * @param builtIn the plugins that can be enabled and disabled, in order
-     * @param always the plugins that cannot be disabled
-     * @throws IllegalArgumentException if the configuration names an unknown plugin
+     * @param inTree the built-in plugins that run before the added ones
+     * @param added returns the added plugins, given the names of the built-in ones
+     * @param external the built-in plugins that run after them
+     * @param always the plugins that run last and cannot be disabled
+     * @throws IllegalArgumentException if the configuration names an unknown plugin, or an added
+     *     plugin has the name of a built-in one
      */
-    public static AdmissionChain of(
-            AdmissionConfig config, List<AdmissionPlugin> builtIn, List<AdmissionPlugin> always) {
-        Set<String> names =
-                builtIn.stream()
+    public AdmissionChain(
+            AdmissionConfig config,
+            List<AdmissionPlugin> inTree,
+            Function<List<String>, List<AdmissionPlugin>> added,
+            List<AdmissionPlugin> external,
+            List<AdmissionPlugin> always) {
+        var builtIn =
+                Stream.of(inTree, external, always)
+                        .flatMap(List::stream)
                         .map(AdmissionPlugin::name)
-                        .collect(Collectors.toCollection(TreeSet::new));
+                        .toList();
+        var own = added.apply(builtIn);
+        var optional = Stream.of(inTree, own, external).flatMap(List::stream).toList();
+        var names = new TreeSet<>(optional.stream().map(AdmissionPlugin::name).toList());
         requireKnown("disable", config.disabled(), names);
         requireKnown("enable", config.enabled(), names);
-        var plugins = new ArrayList<AdmissionPlugin>();
-        builtIn.stream().filter(config::includes).forEach(plugins::add);
-        plugins.addAll(always);
-        plugins.addAll(config.additional());
-        return new AdmissionChain(plugins);
+        var all =
+                Stream.concat(optional.stream().filter(config::includes), always.stream()).toList();
+        mutating = ofType(all, MutatingAdmissionPlugin.class);
+        validating = ofType(all, ValidatingAdmissionPlugin.class);
+    }
+
+    private static <T> List<T> ofType(List<AdmissionPlugin> all, Class<T> type) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     private static void requireKnown(String what, Set<String> desired, Set<String> known) {
@@ -49,25 +64,25 @@ public final class AdmissionChain {
     }
 
     /** Runs the mutating plugins. This is the first step of each write attempt. */
-    public void mutate(AdmissionRequest request) {
+    public void mutate(AdmissionAttributes request) {
         AdmissionTrace trace = AdmissionTrace.current();
         if (trace != null) {
             trace.begin();
         }
-        invokePlugins(request, AdmissionPlugin::mutate);
+        invokePlugins(request, mutating, MutatingAdmissionPlugin::mutate);
         if (request.reinvocation().begin()) {
-            invokePlugins(request, AdmissionPlugin::mutate);
+            invokePlugins(request, mutating, MutatingAdmissionPlugin::mutate);
         }
     }
 
-    public void validate(AdmissionRequest request) {
-        invokePlugins(request, AdmissionPlugin::validate);
+    public void validate(AdmissionAttributes request) {
+        invokePlugins(request, validating, ValidatingAdmissionPlugin::validate);
     }
 
-    private void invokePlugins(
-            AdmissionRequest request, BiConsumer<AdmissionPlugin, AdmissionRequest> what) {
+    private static <T extends AdmissionPlugin> void invokePlugins(
+            AdmissionAttributes request, List<T> plugins, BiConsumer<T, AdmissionAttributes> what) {
         AdmissionTrace trace = AdmissionTrace.current();
-        for (AdmissionPlugin plugin : plugins) {
+        for (T plugin : plugins) {
             if (!plugin.handles(request.operation())) {
                 continue;
             }

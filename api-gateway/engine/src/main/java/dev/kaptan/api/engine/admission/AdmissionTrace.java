@@ -1,6 +1,7 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionPlugin;
 import dev.kaptan.service.concurrent.ScopedThreadLocal;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class AdmissionTrace {
     }
 
     /** Attributes the object's changes since the last step to the named webhook or policy. */
-    public static void attributeTo(String by, AdmissionRequest request) {
+    public static void attributeTo(String by, AdmissionAttributes request) {
         AdmissionTrace trace = current();
         if (trace != null) {
             trace.recordStep(by, request);
@@ -84,7 +85,8 @@ public final class AdmissionTrace {
         steps.clear();
     }
 
-    void tracePlugin(AdmissionPlugin tracedPlugin, AdmissionRequest request, Runnable invocation) {
+    void tracePlugin(
+            AdmissionPlugin tracedPlugin, AdmissionAttributes request, Runnable invocation) {
         plugin = tracedPlugin.name();
         snapshot(request);
         try {
@@ -99,7 +101,7 @@ public final class AdmissionTrace {
         recordStep("", request);
     }
 
-    private void recordStep(String by, AdmissionRequest request) {
+    private void recordStep(String by, AdmissionAttributes request) {
         ObjectNode object = request.object();
         List<String> changes =
                 before == null || object == null ? List.of() : FieldDiff.between(before, object);
@@ -111,7 +113,7 @@ public final class AdmissionTrace {
         snapshot(request);
     }
 
-    private void snapshot(AdmissionRequest request) {
+    private void snapshot(AdmissionAttributes request) {
         ObjectNode object = request.object();
         before = object == null ? null : object.deepCopy();
         warned = request.effects().warnings().size();

@@ -1,7 +1,9 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.User;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -13,7 +15,7 @@ import java.util.List;
  * Records the requesting user in a new CertificateSigningRequest, because signers rely on it. This
  * plugin cannot be disabled, because upstream does this in its registry.
  */
-public final class CsrRequesterAdmission implements AdmissionPlugin {
+public final class CsrRequesterAdmission implements MutatingAdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {

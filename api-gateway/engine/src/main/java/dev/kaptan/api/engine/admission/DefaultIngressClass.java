@@ -1,16 +1,18 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sets the default IngressClass on new Ingresses that specify none, as upstream does. */
-public final class DefaultIngressClass implements AdmissionPlugin {
+public final class DefaultIngressClass implements MutatingAdmissionPlugin {
 
     private static final String GROUP = "networking.k8s.io";
     private static final String IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class";

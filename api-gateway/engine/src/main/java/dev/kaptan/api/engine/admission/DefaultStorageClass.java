@@ -1,9 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Sets the default StorageClass on new PersistentVolumeClaims that specify none, as upstream does.
  */
-public final class DefaultStorageClass implements AdmissionPlugin {
+public final class DefaultStorageClass implements MutatingAdmissionPlugin {
 
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
     private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";

@@ -1,13 +1,15 @@
 package dev.kaptan.api.engine.admission;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
 /** Adds five-minute tolerations for not-ready and unreachable nodes to Pods that lack them. */
-public final class DefaultTolerationSeconds implements AdmissionPlugin {
+public final class DefaultTolerationSeconds implements MutatingAdmissionPlugin {
 
     private static final int SECONDS = 300;
     private static final List<String> TAINTS =

@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
@@ -9,6 +8,10 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.status.Status.Details;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -22,7 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Rejects new objects in missing or terminating Namespaces, and prevents deletion of the system
  * Namespaces.
  */
-public final class NamespaceLifecycle implements AdmissionPlugin {
+public final class NamespaceLifecycle
+        implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
     private static final Set<String> UNDELETABLE = Set.of("default", "kube-system", "kube-public");
 
@@ -46,14 +50,16 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     }
 
     @Override
-    public void mutate(AdmissionRequest request) {
-        if (request.operation() == Operation.CREATE && request.resource().kind().namespaced()) {
+    public void mutate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
+        if (request.operation() == Operation.CREATE && request.served().kind().namespaced()) {
             requireActiveNamespace(request);
         }
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (request.operation() != Operation.DELETE || !request.isFor("", "namespaces")) {
             return;
         }
@@ -65,7 +71,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         deletions.put(request.name(), now);
     }
 
-    private void requireActiveNamespace(AdmissionRequest request) {
+    private void requireActiveNamespace(AdmissionAttributes request) {
         String name = request.namespace();
         StoredObject namespace =
                 namespaces.readCachedIf(
@@ -79,7 +85,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         }
     }
 
-    private static ApiException terminating(AdmissionRequest request, String namespace) {
+    private static ApiException terminating(AdmissionAttributes request, String namespace) {
         Status status =
                 request.forbidden(
                                 "unable to create new content in namespace %s because it is being terminated"
@@ -90,7 +96,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
                         "NamespaceTerminating",
                         "namespace %s is being terminated".formatted(namespace),
                         "metadata.namespace");
-        var kind = request.resource().kind();
+        var kind = request.served().kind();
         var details =
                 new Details(request.name(), kind.group(), kind.plural(), "", List.of(cause), 0);
         return ApiException.of(

@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.authorization.node.NodeIdentity;
 import dev.kaptan.api.engine.authorization.node.PodReferences;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -10,6 +9,9 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,7 +23,7 @@ import java.util.List;
  * Pods. <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">Node
  * authorization</a> decides which resources it may write at all.
  */
-public final class NodeRestriction implements AdmissionPlugin {
+public final class NodeRestriction implements ValidatingAdmissionPlugin {
 
     static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String LEASES = "kube-node-lease";
@@ -33,7 +35,8 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         String node = NodeIdentity.nodeOf(request.user());
         if (node == null) {
             return;
@@ -43,7 +46,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 request,
                 "could not determine node from user \"%s\"",
                 request.user().name());
-        Kind kind = request.resource().kind();
+        Kind kind = request.served().kind();
         switch (kind.group() + "/" + kind.plural()) {
             case "/nodes" -> ownNode(request, node);
             case "/pods" -> pod(request, node);
@@ -71,11 +74,11 @@ public final class NodeRestriction implements AdmissionPlugin {
      * Restricts a node to its own ResourceSlices. The authorizer cannot check this for create and
      * deletecollection.
      */
-    private static void slice(AdmissionRequest request, String node) {
+    private static void slice(AdmissionAttributes request, String node) {
         var slice =
                 switch (request.operation()) {
                     case CREATE, UPDATE -> request.object();
-                    case DELETE -> request.old();
+                    case DELETE -> request.oldObject();
                     case CONNECT -> null;
                 };
         require(
@@ -86,19 +89,19 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     private static void require(
-            boolean met, AdmissionRequest request, String rejection, Object... arguments) {
+            boolean met, AdmissionAttributes request, String rejection, Object... arguments) {
         if (!met) {
             throw request.forbidden(rejection.formatted(arguments));
         }
     }
 
-    private static String name(AdmissionRequest request) {
+    private static String name(AdmissionAttributes request) {
         return request.name().isEmpty() && request.object() != null
                 ? MetadataFields.name(request.object())
                 : request.name();
     }
 
-    private static void ownNode(AdmissionRequest request, String node) {
+    private static void ownNode(AdmissionAttributes request, String node) {
         require(
                 name(request).equals(node),
                 request,
@@ -108,7 +111,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         if (request.object() == null) {
             return;
         }
-        ObjectNode old = request.old() == null ? Json.object() : request.old();
+        ObjectNode old = request.oldObject() == null ? Json.object() : request.oldObject();
         var labels =
                 KubeletLabelPolicy.forbidden(
                         Json.at(old, "metadata", "labels"),
@@ -137,7 +140,7 @@ public final class NodeRestriction implements AdmissionPlugin {
      * Rejects a change to the field at {@code path}, such as a Node's taints or owner references.
      */
     private static void requireSame(
-            AdmissionRequest request,
+            AdmissionAttributes request,
             ObjectNode old,
             String rejection,
             String node,
@@ -151,7 +154,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 node);
     }
 
-    private void pod(AdmissionRequest request, String node) {
+    private void pod(AdmissionAttributes request, String node) {
         switch (request.subresource()) {
             case "" -> podItself(request, node);
             case "status" -> podStatus(request, node);
@@ -168,7 +171,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    private void podItself(AdmissionRequest request, String node) {
+    private void podItself(AdmissionAttributes request, String node) {
         switch (request.operation()) {
             case CREATE -> mirrorPod(request, request.requireObject(), node);
             case DELETE ->
@@ -184,8 +187,8 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    private static void podStatus(AdmissionRequest request, String node) {
-        ObjectNode old = request.old() == null ? Json.object() : request.old();
+    private static void podStatus(AdmissionAttributes request, String node) {
+        ObjectNode old = request.oldObject() == null ? Json.object() : request.oldObject();
         require(
                 isOn(node, old),
                 request,
@@ -223,10 +226,10 @@ public final class NodeRestriction implements AdmissionPlugin {
         return Json.text(pod, "spec", "nodeName").equals(node);
     }
 
-    private ObjectNode existing(AdmissionRequest request) {
-        return request.old() == null
+    private ObjectNode existing(AdmissionAttributes request) {
+        return request.oldObject() == null
                 ? stored("pods", request.namespace(), request.name())
-                : request.old();
+                : request.oldObject();
     }
 
     private ObjectNode stored(String plural, String namespace, String name) {
@@ -241,7 +244,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     /**
      * Allows a kubelet to create only mirror Pods on its own node that reference no API objects.
      */
-    private void mirrorPod(AdmissionRequest request, ObjectNode pod, String node) {
+    private void mirrorPod(AdmissionAttributes request, ObjectNode pod, String node) {
         require(
                 Json.at(pod, "metadata", "annotations").has(MIRROR),
                 request,
@@ -274,7 +277,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 node);
     }
 
-    private void owner(AdmissionRequest request, ObjectNode owner, String node, String only) {
+    private void owner(AdmissionAttributes request, ObjectNode owner, String node, String only) {
         boolean own =
                 Json.text(owner, "apiVersion").equals("v1")
                         && Json.text(owner, "kind").equals("Node")
@@ -300,7 +303,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 uid);
     }
 
-    private void token(AdmissionRequest request, String node) {
+    private void token(AdmissionAttributes request, String node) {
         if (!request.subresource().equals("token")) {
             return;
         }
@@ -326,7 +329,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 "node requested token bound to a pod scheduled on a different node");
     }
 
-    private static void lease(AdmissionRequest request, String node) {
+    private static void lease(AdmissionAttributes request, String node) {
         require(
                 request.namespace().equals(LEASES),
                 request,

@@ -1,9 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.Authorizer.Decision;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -24,7 +26,7 @@ import java.util.Set;
  * blockOwnerDeletion} requires permission to set finalizers on the owner. Disabled by default, as
  * in upstream.
  */
-public final class OwnerReferencesPermissionEnforcement implements AdmissionPlugin {
+public final class OwnerReferencesPermissionEnforcement implements ValidatingAdmissionPlugin {
 
     private final ResourceRegistry registry;
     private final Authorizer authorizer;
@@ -40,18 +42,14 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
     }
 
     @Override
-    public boolean isEnabledByDefault() {
-        return false;
-    }
-
-    @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         ObjectNode object = request.object();
         if (object == null || isPodStatus(request)) {
             return;
         }
         List<JsonNode> owners = owners(object);
-        List<JsonNode> before = owners(request.old());
+        List<JsonNode> before = owners(request.oldObject());
         if (owners.equals(before)) {
             return;
         }
@@ -68,8 +66,8 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
     }
 
     /** Returns whether this is a Pod status update, which cannot change owner references. */
-    private static boolean isPodStatus(AdmissionRequest request) {
-        Kind kind = request.resource().kind();
+    private static boolean isPodStatus(AdmissionAttributes request) {
+        Kind kind = request.served().kind();
         return kind.group().isEmpty()
                 && kind.plural().equals("pods")
                 && request.subresource().equals("status");
@@ -97,7 +95,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         return owner.path("uid").asString("");
     }
 
-    private void requireFinalizers(AdmissionRequest request, JsonNode owner) {
+    private void requireFinalizers(AdmissionAttributes request, JsonNode owner) {
         String apiVersion = owner.path("apiVersion").asString("");
         String name = owner.path("kind").asString("");
         Kind kind = registry.current().kinds().byApiVersion(apiVersion, name);
@@ -124,8 +122,8 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 true, "update", "", group, version, namespace, plural, "finalizers", name);
     }
 
-    private static RequestInfo deletion(AdmissionRequest request) {
-        Kind kind = request.resource().kind();
+    private static RequestInfo deletion(AdmissionAttributes request) {
+        Kind kind = request.served().kind();
         return new RequestInfo(
                 true,
                 "delete",
@@ -138,7 +136,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 request.name());
     }
 
-    private boolean isAllowed(AdmissionRequest request, RequestInfo requested) {
+    private boolean isAllowed(AdmissionAttributes request, RequestInfo requested) {
         return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
@@ -146,7 +144,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
      * Rejects the request unless the user has the permission. The message ends in {@code <nil>} to
      * match upstream, which prints the authorizer's error there.
      */
-    private void require(AdmissionRequest request, RequestInfo requested, String rejection) {
+    private void require(AdmissionAttributes request, RequestInfo requested, String rejection) {
         Decision decision = authorizer.authorize(request.user(), requested);
         if (!(decision instanceof Decision.Allowed)) {
             throw request.forbidden(rejection + ": " + decision.reason() + ", <nil>");

@@ -1,10 +1,12 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Allows a bound PersistentVolumeClaim to grow only if its StorageClass allows volume expansion.
  * Validation rejects resizing unbound claims.
  */
-public final class PersistentVolumeClaimResize implements AdmissionPlugin {
+public final class PersistentVolumeClaimResize implements ValidatingAdmissionPlugin {
 
     private final @Nullable ServedResource classes;
 
@@ -29,7 +31,7 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         if (request.operation() != Operation.UPDATE
                 || old == null
                 || !request.isFor("", "persistentvolumeclaims")

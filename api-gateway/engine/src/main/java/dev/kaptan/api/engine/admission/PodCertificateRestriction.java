@@ -1,11 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record PodCertificateRestriction(ServedResources resources) {
 
-    void validate(AdmissionRequest request, String node) {
+    void validate(AdmissionAttributes request, String node) {
         if (request.operation() != Operation.CREATE) {
             throw request.forbidden("unexpected operation " + request.operation());
         }
@@ -31,7 +31,7 @@ record PodCertificateRestriction(ServedResources resources) {
         requireCurrent(request, "serviceaccounts", "serviceAccount");
     }
 
-    private static void validatePod(AdmissionRequest request, ObjectNode pod, String node) {
+    private static void validatePod(AdmissionAttributes request, ObjectNode pod, String node) {
         JsonNode spec = request.requireObject().path("spec");
         String name = "\"" + request.namespace() + "/" + MetadataFields.name(pod) + "\"";
         if (!Json.text(pod, "spec", "nodeName").equals(node)) {
@@ -57,7 +57,7 @@ record PodCertificateRestriction(ServedResources resources) {
     }
 
     /** Returns the object that the fields {@code PREFIXName} and {@code PREFIXUID} identify. */
-    private ObjectNode requireCurrent(AdmissionRequest request, String plural, String prefix) {
+    private ObjectNode requireCurrent(AdmissionAttributes request, String plural, String prefix) {
         String name = Json.text(request.requireObject(), "spec", prefix + "Name");
         String uid = Json.text(request.requireObject(), "spec", prefix + "UID");
         ServedResource resource = resources.require("", "v1", plural);

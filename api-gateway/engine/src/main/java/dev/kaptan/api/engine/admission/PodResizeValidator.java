@@ -1,12 +1,14 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.quota.EffectivePodResources;
 import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Objects;
 
 /** Rejects resizing a Pod beyond its node's allocatable resources (KEP-1287). */
-public final class PodResizeValidator implements AdmissionPlugin {
+public final class PodResizeValidator implements ValidatingAdmissionPlugin {
 
     private final @Nullable ServedResource nodes;
 
@@ -31,7 +33,7 @@ public final class PodResizeValidator implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         if (request.operation() != Operation.UPDATE
                 || old == null
                 || !request.subresource().equals("resize")) {

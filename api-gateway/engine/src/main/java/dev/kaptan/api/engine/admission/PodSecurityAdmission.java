@@ -1,6 +1,5 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityEvaluator;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityVerdict;
@@ -11,6 +10,9 @@ import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ import java.util.Map;
  * Enforces the Pod Security level set by Namespace labels, like upstream's PodSecurity plugin. Also
  * warns about workloads whose Pods would be rejected.
  */
-public final class PodSecurityAdmission implements AdmissionPlugin {
+public final class PodSecurityAdmission implements ValidatingAdmissionPlugin {
 
     /** The path of the Pod template in each workload, keyed by {@code resource.group}. */
     private static final Map<String, String[]> WORKLOADS =
@@ -53,11 +55,12 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (request.operation() == Operation.DELETE || request.subresourceKind() != null) {
             return;
         }
-        var kind = request.resource().kind();
+        var kind = request.served().kind();
         if (kind.group().isEmpty() && kind.plural().equals("pods")) {
             pod(request, request.requireObject());
         } else if (request.isFor("", "namespaces")) {
@@ -74,12 +77,12 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         }
     }
 
-    private JsonNode labels(AdmissionRequest request) {
+    private JsonNode labels(AdmissionAttributes request) {
         return namespaces.labels(namespaces.key("", request.namespace()));
     }
 
-    private void pod(AdmissionRequest request, ObjectNode pod) {
-        ObjectNode old = request.old();
+    private void pod(AdmissionAttributes request, ObjectNode pod) {
+        ObjectNode old = request.oldObject();
         if (old == null
                 || PodSecurityEvaluator.isSignificantUpdate(request.subresource(), pod, old)) {
             String user = request.user().name();
@@ -87,9 +90,9 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         }
     }
 
-    private void namespace(AdmissionRequest request, ObjectNode namespace) {
+    private void namespace(AdmissionAttributes request, ObjectNode namespace) {
         String name = MetadataFields.name(namespace);
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         @Nullable JsonNode oldLabels = old == null ? null : Json.at(old, "metadata", "labels");
         PodSecurityVerdict verdict =
                 security.namespace(
@@ -103,7 +106,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         apply(request, verdict);
     }
 
-    private static void apply(AdmissionRequest request, PodSecurityVerdict verdict) {
+    private static void apply(AdmissionAttributes request, PodSecurityVerdict verdict) {
         verdict.auditAnnotations()
                 .forEach((name, value) ->
                         AuditAnnotations.add("pod-security.kubernetes.io/" + name, value));
@@ -111,7 +114,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
             throw request.forbidden(verdict.rejection());
         }
         if (!verdict.invalid().isEmpty()) {
-            var kind = request.resource().kind();
+            var kind = request.served().kind();
             throw ApiException.invalid(
                     kind.group(), kind.kind(), request.name(), verdict.invalid());
         }

@@ -1,12 +1,14 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,7 @@ import java.util.Map;
  * Resolves the {@code priorityClassName} of new Pods to a priority value, like upstream's Priority
  * plugin.
  */
-public final class PriorityAdmission implements AdmissionPlugin {
+public final class PriorityAdmission implements MutatingAdmissionPlugin {
 
     private static final String PREEMPT = "PreemptLowerPriority";
     private static final Map<String, Integer> SYSTEM_CLASSES =
@@ -56,8 +58,8 @@ public final class PriorityAdmission implements AdmissionPlugin {
         }
         if (request.operation() == Operation.CREATE) {
             resolve(request, Json.ensureObject(request.requireObject(), "spec"));
-        } else if (request.operation() == Operation.UPDATE && request.old() != null) {
-            keep(request.requireObject(), request.old());
+        } else if (request.operation() == Operation.UPDATE && request.oldObject() != null) {
+            keep(request.requireObject(), request.oldObject());
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.authorization.rbac.PolicyRule;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer.Decision;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -22,7 +24,7 @@ import java.util.List;
  * {@code escalate}. To bind a role, a user must hold all its permissions or have the verb {@code
  * bind}.
  */
-public final class RbacEscalationAdmission implements AdmissionPlugin {
+public final class RbacEscalationAdmission implements ValidatingAdmissionPlugin {
 
     /**
      * Metadata fields that can change without an escalation check, because the garbage collector
@@ -40,15 +42,16 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         ObjectNode object = request.object();
-        if (!request.resource().kind().group().equals(GROUP)
+        if (!request.served().kind().group().equals(GROUP)
                 || object == null
                 || request.user().groups().contains(User.MASTERS_GROUP)
-                || changesForCollectorOnly(object, request.old())) {
+                || changesForCollectorOnly(object, request.oldObject())) {
             return;
         }
-        switch (request.resource().kind().kind()) {
+        switch (request.served().kind().kind()) {
             case "Role", "ClusterRole" -> checkRole(request, object);
             case "RoleBinding", "ClusterRoleBinding" -> checkBinding(request, object);
             default -> {}
@@ -71,14 +74,14 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
      * Requires the user to have the {@code escalate} verb or to hold all of the role's permissions.
      * This also applies to label changes, which can aggregate the role into another.
      */
-    private void checkRole(AdmissionRequest request, ObjectNode role) {
-        String plural = request.resource().kind().plural();
+    private void checkRole(AdmissionAttributes request, ObjectNode role) {
+        String plural = request.served().kind().plural();
         String name = request.operation() == Operation.CREATE ? "" : request.name();
         if (isAllowed(request, "escalate", plural, name)) {
             return;
         }
         requireHeld(request, PolicyRule.all(role));
-        if (role.has("aggregationRule") || aggregated(request.old())) {
+        if (role.has("aggregationRule") || aggregated(request.oldObject())) {
             requireHeld(request, aggregatedRules(request));
             requireAggregation(request, role);
         }
@@ -88,7 +91,7 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
         return role != null && role.has("aggregationRule");
     }
 
-    private List<PolicyRule> aggregatedRules(AdmissionRequest request) {
+    private List<PolicyRule> aggregatedRules(AdmissionAttributes request) {
         List<PolicyRule> rules = authorizer.rulesOfRole("", "ClusterRole", request.name());
         return rules == null ? List.of() : rules;
     }
@@ -97,8 +100,8 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
      * Requires cluster-admin permissions to change {@code aggregationRule}, which can select any
      * rule.
      */
-    private void requireAggregation(AdmissionRequest request, ObjectNode role) {
-        ObjectNode old = request.old();
+    private void requireAggregation(AdmissionAttributes request, ObjectNode role) {
+        ObjectNode old = request.oldObject();
         boolean same =
                 old != null && old.path("aggregationRule").equals(role.path("aggregationRule"));
         if (!same && !rejection(request, RbacAuthorizer.EVERYTHING).isEmpty()) {
@@ -107,7 +110,7 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
         }
     }
 
-    private void checkBinding(AdmissionRequest request, ObjectNode binding) {
+    private void checkBinding(AdmissionAttributes request, ObjectNode binding) {
         JsonNode role = binding.path("roleRef");
         String kind = role.path("kind").asString("");
         String name = role.path("name").asString("");
@@ -122,20 +125,21 @@ public final class RbacEscalationAdmission implements AdmissionPlugin {
         requireHeld(request, rules);
     }
 
-    private boolean isAllowed(AdmissionRequest request, String verb, String plural, String name) {
+    private boolean isAllowed(
+            AdmissionAttributes request, String verb, String plural, String name) {
         var requested =
                 new RequestInfo(true, verb, "", GROUP, "v1", request.namespace(), plural, "", name);
         return authorizer.authorize(request.user(), requested) instanceof Decision.Allowed;
     }
 
-    private void requireHeld(AdmissionRequest request, List<PolicyRule> rules) {
+    private void requireHeld(AdmissionAttributes request, List<PolicyRule> rules) {
         String rejection = rejection(request, rules);
         if (!rejection.isEmpty()) {
             throw request.forbidden(rejection);
         }
     }
 
-    private String rejection(AdmissionRequest request, List<PolicyRule> rules) {
+    private String rejection(AdmissionAttributes request, List<PolicyRule> rules) {
         return authorizer.describeEscalation(request.user(), request.namespace(), rules);
     }
 }

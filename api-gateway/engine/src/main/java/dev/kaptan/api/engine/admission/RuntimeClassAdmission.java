@@ -1,11 +1,14 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quota.ResourceAmounts;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Applies the overhead and scheduling settings of the RuntimeClass to new Pods. Rejects Pods whose
  * RuntimeClass does not exist, because another runtime could isolate them less.
  */
-public final class RuntimeClassAdmission implements AdmissionPlugin {
+public final class RuntimeClassAdmission
+        implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
     private static final String OTHER_OVERHEAD =
             "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";

@@ -1,12 +1,14 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.authorization.node.PodReferences;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.NameGenerator;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ import java.util.random.RandomGenerator;
  * Sets the ServiceAccount, token volume and image pull secrets of new Pods, like upstream's
  * ServiceAccount plugin.
  */
-public final class ServiceAccountAdmission implements AdmissionPlugin {
+public final class ServiceAccountAdmission implements MutatingAdmissionPlugin {
 
     private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String DEFAULT_ACCOUNT = "default";

@@ -1,13 +1,15 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 /**
  * Adds the in-use protection finalizers to new PersistentVolumeClaims, PersistentVolumes and
  * VolumeAttributesClasses. Controllers remove them later.
  */
-public final class StorageObjectInUseProtection implements AdmissionPlugin {
+public final class StorageObjectInUseProtection implements MutatingAdmissionPlugin {
 
     @Override
     public String name() {

@@ -1,7 +1,9 @@
 package dev.kaptan.api.engine.admission;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -9,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Taints new Nodes as not ready, so that no Pods are scheduled until a controller has observed them
  * ready.
  */
-public final class TaintNodesByCondition implements AdmissionPlugin {
+public final class TaintNodesByCondition implements MutatingAdmissionPlugin {
 
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 

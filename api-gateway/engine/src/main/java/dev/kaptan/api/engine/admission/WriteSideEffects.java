@@ -27,6 +27,12 @@ public final class WriteSideEffects implements AutoCloseable {
         warnings.addAll(texts);
     }
 
+    /** Takes over the warnings and reservations of a detached request. */
+    public void addAll(WriteSideEffects other) {
+        warnings.addAll(other.warnings);
+        reservations.addAll(other.reservations);
+    }
+
     void add(Reservation reservation) {
         reservations.add(reservation);
     }

@@ -1,14 +1,40 @@
 package dev.kaptan.api.engine.authentication;
 
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
+import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
+import dev.kaptan.service.concurrent.PluginGuard;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Combines token authenticators. */
 public final class TokenAuthenticators {
 
     private TokenAuthenticators() {}
+
+    /** Returns the union of the added authenticators. One that fails makes the token invalid. */
+    public static TokenAuthenticator added(Plugins plugins) {
+        return union(
+                plugins.ofType(TokenAuthenticator.class).stream()
+                        .map(TokenAuthenticators::guarded)
+                        .toList());
+    }
+
+    private static TokenAuthenticator guarded(TokenAuthenticator plugin) {
+        var guard =
+                new PluginGuard(
+                        plugin.name(), plugin.timeout(), InvalidTokenException.class::isInstance);
+        return (token, audiences) -> {
+            try {
+                return guard.call(() -> Optional.ofNullable(plugin.authenticate(token, audiences)))
+                        .orElse(null);
+            } catch (PluginGuard.PluginException failure) {
+                throw new InvalidTokenException(String.valueOf(failure.getMessage()));
+            }
+        };
+    }
 
     /** Tries the authenticators in order until one recognizes the kind of token. */
     public static TokenAuthenticator union(List<TokenAuthenticator> members) {

@@ -13,6 +13,7 @@ import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
@@ -46,6 +47,7 @@ public final class ClusterBootstrap {
     private final WritePipeline pipeline;
     private final ServiceIpRange range;
     private final int port;
+    private final Plugins plugins;
     private final LeaseEndpointReconciler servers;
     private final FlowControlDefaults flows = FlowControlDefaults.read();
     private final FlowSchemaStatusUpdater statusUpdater;
@@ -56,6 +58,7 @@ public final class ClusterBootstrap {
      * @param range the Service IP range, whose first address goes to the {@code kubernetes} Service
      * @param advertiseAddress the address at which this server is reachable
      * @param hostLocal whether only this host and its Pods reach that address
+     * @param plugins the added plugins, whose controllers get a ClusterRole
      */
     public ClusterBootstrap(
             ServedResources resources,
@@ -65,11 +68,13 @@ public final class ClusterBootstrap {
             String advertiseAddress,
             int advertisePort,
             boolean hostLocal,
+            Plugins plugins,
             Clock clock) {
         this.resources = resources;
         this.pipeline = pipeline;
         this.range = range;
         this.port = advertisePort;
+        this.plugins = plugins;
         this.servers =
                 new LeaseEndpointReconciler(store, advertiseAddress, advertisePort, hostLocal);
         this.statusUpdater =
@@ -133,7 +138,7 @@ public final class ClusterBootstrap {
 
     /** Returns the default objects, with Namespaces before the objects in them. */
     private Stream<BuiltInObject> defaults(Map<String, String> extensions) {
-        var rbac = RbacDefaults.read();
+        var rbac = RbacDefaults.read(plugins);
         List<ObjectNode> configMaps =
                 extensions.isEmpty()
                         ? List.of()
@@ -184,7 +189,7 @@ public final class ClusterBootstrap {
     }
 
     private Stream<Runnable> rbac() {
-        var defaults = RbacDefaults.read();
+        var defaults = RbacDefaults.read(plugins);
         BinaryOperator<ObjectNode> rules = RbacDefaults::withMissingRules;
         BinaryOperator<ObjectNode> subjects = RbacDefaults::withMissingSubjects;
         return Stream.of(

@@ -1,6 +1,9 @@
 package dev.kaptan.api.engine.bootstrap;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.controller.ControllerPlugin;
+import dev.kaptan.plugin.controller.PolicyRule;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -9,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The default roles and bindings, read from the {@code rbac.yaml} class path resource. */
 final class RbacDefaults {
@@ -21,14 +25,35 @@ final class RbacDefaults {
 
     private static final Set<String> NODE_BINDINGS = Set.of("system:node", "system:node-proxier");
 
+    private static final List<PolicyRule> EVENTS =
+            Stream.of("", "events.k8s.io")
+                    .map(group ->
+                            new PolicyRule(
+                                    group, List.of("events"), List.of("create", "patch", "update")))
+                    .toList();
+
     private final ObjectNode document;
 
     private RbacDefaults(ObjectNode document) {
         this.document = document;
     }
 
-    static RbacDefaults read() {
-        return new RbacDefaults(BootstrapManifestLoader.read("rbac.yaml"));
+    /** Returns the built-in defaults, and a controller role for each added controller. */
+    static RbacDefaults read(Plugins plugins) {
+        ObjectNode document = BootstrapManifestLoader.read("rbac.yaml");
+        ArrayNode roles = document.withArray("controllerRoles");
+        var builtIn = roles.valueStream().map(role -> Json.text(role, "name")).toList();
+        for (ControllerPlugin controller : plugins.ofType(ControllerPlugin.class, builtIn)) {
+            ArrayNode rules = roles.addObject().put("name", controller.name()).putArray("rules");
+            for (PolicyRule rule :
+                    Stream.concat(controller.rules().stream(), EVENTS.stream()).toList()) {
+                ObjectNode json = rules.addObject();
+                json.putArray("apiGroups").add(rule.apiGroup());
+                rule.resources().forEach(json.putArray("resources")::add);
+                rule.verbs().forEach(json.putArray("verbs")::add);
+            }
+        }
+        return new RbacDefaults(document);
     }
 
     List<ObjectNode> clusterRoles() {

@@ -1,8 +1,9 @@
 package dev.kaptan.api.engine.admission.certificate;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Allows only users with the {@code sign} permission for its signer to write a
  * CertificateSigningRequest's certificate or conditions.
  */
-public final class CertificateSigning implements AdmissionPlugin {
+public final class CertificateSigning implements ValidatingAdmissionPlugin {
 
     private final SignerPermissionChecker permissions;
 
@@ -23,15 +24,16 @@ public final class CertificateSigning implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (SignerPermissionChecker.isUpdateOf(request, "status")
                 && (changes(request, "certificate") || changes(request, "conditions"))) {
             permissions.require(request, "sign");
         }
     }
 
-    private static boolean changes(AdmissionRequest request, String field) {
-        return !status(request.object(), field).equals(status(request.old(), field));
+    private static boolean changes(AdmissionAttributes request, String field) {
+        return !status(request.object(), field).equals(status(request.oldObject(), field));
     }
 
     private static JsonNode status(@Nullable ObjectNode object, String field) {

@@ -1,9 +1,10 @@
 package dev.kaptan.api.engine.admission.certificate;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import java.util.List;
  * Allows only users with the {@code attest} permission for a signer to write that signer's
  * ClusterTrustBundles.
  */
-public final class ClusterTrustBundleAttest implements AdmissionPlugin {
+public final class ClusterTrustBundleAttest implements ValidatingAdmissionPlugin {
 
     private final SignerPermissionChecker permissions;
 
@@ -25,7 +26,8 @@ public final class ClusterTrustBundleAttest implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         ObjectNode bundle = request.object();
         if (bundle == null
                 || !request.isFor(SignerPermissionChecker.GROUP, "clustertrustbundles")) {
@@ -33,7 +35,7 @@ public final class ClusterTrustBundleAttest implements AdmissionPlugin {
         }
         String signer = Json.text(bundle, "spec", "signerName");
         if (!signer.isEmpty()
-                && !isGarbageCollection(bundle, request.old())
+                && !isGarbageCollection(bundle, request.oldObject())
                 && !permissions.allows(request.user(), "attest", signer)) {
             throw request.forbidden(
                     "user not permitted to attest for signerName \"%s\"".formatted(signer));

@@ -1,8 +1,9 @@
 package dev.kaptan.api.engine.admission.certificate;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import java.util.List;
  * Fills in missing timestamps on CertificateSigningRequest conditions. The cleanup of old requests
  * relies on them. This plugin cannot be disabled, because upstream does this in its registry.
  */
-public final class CsrConditionTimeDefaulter implements AdmissionPlugin {
+public final class CsrConditionTimeDefaulter implements MutatingAdmissionPlugin {
 
     private static final String UPDATE = "lastUpdateTime";
     private static final String TRANSITION = "lastTransitionTime";
@@ -28,7 +29,8 @@ public final class CsrConditionTimeDefaulter implements AdmissionPlugin {
     }
 
     @Override
-    public void mutate(AdmissionRequest request) {
+    public void mutate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (!SignerPermissionChecker.isUpdateOf(request, "approval")
                 && !SignerPermissionChecker.isUpdateOf(request, "status")) {
             return;
@@ -39,7 +41,7 @@ public final class CsrConditionTimeDefaulter implements AdmissionPlugin {
                 condition.put(UPDATE, now);
             }
             if (Json.text(condition, TRANSITION).isEmpty()) {
-                String before = transition(condition, request.old());
+                String before = transition(condition, request.oldObject());
                 condition.put(TRANSITION, before.isEmpty() ? now : before);
             }
         }

@@ -1,13 +1,14 @@
 package dev.kaptan.api.engine.admission.certificate;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.certificate.CertificateRequest;
@@ -29,7 +30,7 @@ import java.util.Set;
  * Verifies the key of a new PodCertificateRequest, and the signer's permission and certificate.
  * This plugin cannot be disabled, because upstream does this in its registry.
  */
-public final class PodCertificateVerifier implements AdmissionPlugin {
+public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
 
     private static final String STUB = "spec.stubPKCS10Request";
     private static final int MAX_STUB_BYTES = 10 * 1024;
@@ -48,8 +49,9 @@ public final class PodCertificateVerifier implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
-        Kind kind = request.resource().kind();
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
+        Kind kind = request.served().kind();
         ObjectNode object = request.object();
         if (object == null
                 || !kind.plural().equals("podcertificaterequests")
@@ -57,7 +59,7 @@ public final class PodCertificateVerifier implements AdmissionPlugin {
             return;
         }
         var errors = new FieldErrors();
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         if (old == null) {
             validateKey(object, errors);
         } else if (!SemanticEquality.isEqual(object.path("status"), old.path("status"))) {

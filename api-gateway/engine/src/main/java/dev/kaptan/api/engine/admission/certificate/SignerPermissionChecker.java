@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.admission.certificate;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.Authorizer.Decision;
@@ -17,8 +17,8 @@ record SignerPermissionChecker(Authorizer authorizer) {
     static final String GROUP = "certificates.k8s.io";
 
     /** Returns whether the request updates the given subresource of a CertificateSigningRequest. */
-    static boolean isUpdateOf(AdmissionRequest request, String subresource) {
-        var kind = request.resource().kind();
+    static boolean isUpdateOf(AdmissionAttributes request, String subresource) {
+        var kind = request.served().kind();
         return request.operation() == Operation.UPDATE
                 && request.subresource().equals(subresource)
                 && kind.group().equals(GROUP)
@@ -30,8 +30,8 @@ record SignerPermissionChecker(Authorizer authorizer) {
      *
      * @param verb {@code approve} or {@code sign}
      */
-    void require(AdmissionRequest request, String verb) {
-        var old = request.old();
+    void require(AdmissionAttributes request, String verb) {
+        var old = request.oldObject();
         String signer = old == null ? "" : Json.text(old, "spec", "signerName");
         if (!allows(request.user(), verb, signer)) {
             throw request.forbidden(

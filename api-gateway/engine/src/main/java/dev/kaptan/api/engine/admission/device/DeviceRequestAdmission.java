@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine.admission.device;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
@@ -10,6 +9,8 @@ import dev.kaptan.api.model.status.FieldErrors;
 import dev.kaptan.api.model.validation.ResourceNames;
 import dev.kaptan.cel.device.DeviceSelector;
 import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +21,7 @@ import java.util.List;
  * Rejects device selectors that do not compile or are too costly. Also rejects admin access to
  * devices unless the Namespace has the label that allows it.
  */
-public final class DeviceRequestAdmission implements AdmissionPlugin {
+public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
 
     private static final String GROUP = "resource.k8s.io";
     private static final String ADMIN = "resource.kubernetes.io/admin-access";
@@ -35,8 +36,9 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
-        var kind = request.resource().kind();
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
+        var kind = request.served().kind();
         if (!kind.group().equals(GROUP)
                 || request.object() == null
                 || !request.subresource().isEmpty()) {
@@ -61,8 +63,9 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
      * Validates a DeviceClass's extended resource, and its selectors unless the update leaves them
      * unchanged.
      */
-    private static void deviceClass(AdmissionRequest request, JsonNode spec, FieldErrors errors) {
-        ObjectNode old = request.old();
+    private static void deviceClass(
+            AdmissionAttributes request, JsonNode spec, FieldErrors errors) {
+        ObjectNode old = request.oldObject();
         if (old == null || !Json.at(old, "spec", "selectors").equals(spec.path("selectors"))) {
             selectors(spec, "spec", errors);
         }
@@ -76,8 +79,9 @@ public final class DeviceRequestAdmission implements AdmissionPlugin {
     }
 
     /** Validates a new claim's device requests. Updates cannot change the spec. */
-    private void claim(AdmissionRequest request, JsonNode spec, String path, FieldErrors errors) {
-        if (request.old() != null) {
+    private void claim(
+            AdmissionAttributes request, JsonNode spec, String path, FieldErrors errors) {
+        if (request.oldObject() != null) {
             return;
         }
         List<ObjectNode> requests = Json.objectsAt(spec, "devices", "requests");

@@ -1,9 +1,9 @@
 package dev.kaptan.api.engine.admission.device;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,7 +14,7 @@ import java.time.Clock;
  * Sets {@code timeAdded} on device taints, from which tolerationSeconds count. This plugin cannot
  * be disabled, because upstream does this when it applies defaults.
  */
-public final class DeviceTaintTimeDefaulter implements AdmissionPlugin {
+public final class DeviceTaintTimeDefaulter implements MutatingAdmissionPlugin {
 
     private static final String GROUP = "resource.k8s.io";
     private static final String TIME_ADDED = "timeAdded";
@@ -37,7 +37,7 @@ public final class DeviceTaintTimeDefaulter implements AdmissionPlugin {
             }
         } else if (request.isFor(GROUP, "devicetaintrules")
                 && Json.at(object, "spec", "taint") instanceof ObjectNode taint) {
-            ObjectNode old = request.old();
+            ObjectNode old = request.oldObject();
             if (old != null && changesOnlyEffect(taint, Json.at(old, "spec", "taint"))) {
                 taint.remove(TIME_ADDED);
             }

@@ -1,12 +1,13 @@
 package dev.kaptan.api.engine.admission.limitrange;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import java.util.Set;
  * checked, because other updates cannot change container resources. LimitRanges are read from the
  * watch cache, so a new one takes effect shortly after its creation.
  */
-public final class LimitRanger implements AdmissionPlugin {
+public final class LimitRanger implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
     private final ServedResource ranges;
 

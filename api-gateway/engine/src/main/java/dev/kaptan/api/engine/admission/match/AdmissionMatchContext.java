@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
@@ -30,7 +30,7 @@ import java.util.Objects;
  */
 public final class AdmissionMatchContext {
 
-    private final AdmissionRequest request;
+    private final AdmissionAttributes request;
     private final ServedResources resources;
     private final Authorizer authorizer;
     private @Nullable JsonNode namespaceLabels;
@@ -38,19 +38,19 @@ public final class AdmissionMatchContext {
     private final Map<ServedResource, Map<String, Object>> values = new HashMap<>();
 
     public AdmissionMatchContext(
-            AdmissionRequest request, ServedResources resources, Authorizer authorizer) {
+            AdmissionAttributes request, ServedResources resources, Authorizer authorizer) {
         this.request = request;
         this.resources = resources;
         this.authorizer = authorizer;
     }
 
-    public AdmissionRequest request() {
+    public AdmissionAttributes request() {
         return request;
     }
 
     /** Returns the equivalent versions of the resource, including those in other groups. */
     List<ServedResource> equivalents() {
-        return resources.equivalents(request.resource());
+        return resources.equivalents(request.served());
     }
 
     /**
@@ -59,7 +59,8 @@ public final class AdmissionMatchContext {
      */
     @Nullable JsonNode namespaceLabels() {
         if (request.isFor("", "namespaces")) {
-            ObjectNode namespace = request.object() == null ? request.old() : request.object();
+            ObjectNode namespace =
+                    request.object() == null ? request.oldObject() : request.object();
             return namespace == null
                     ? MissingNode.getInstance()
                     : Json.at(namespace, "metadata", "labels");
@@ -97,11 +98,11 @@ public final class AdmissionMatchContext {
 
     /** Returns the existing object; null for creations. */
     public @Nullable ObjectNode old(ServedResource version) {
-        return converted(request.old(), version);
+        return converted(request.oldObject(), version);
     }
 
     private @Nullable ObjectNode converted(@Nullable ObjectNode object, ServedResource version) {
-        if (object == null || version == request.resource() || request.subresourceKind() != null) {
+        if (object == null || version == request.served() || request.subresourceKind() != null) {
             return object;
         }
         TypedObject found = version.convert(object, version.kind().apiVersion());

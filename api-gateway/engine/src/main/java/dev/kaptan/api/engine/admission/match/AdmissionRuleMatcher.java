@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.selector.LabelSelector;
@@ -55,8 +55,8 @@ public final class AdmissionRuleMatcher {
      * equivalent one. Returns null if the request does not match.
      */
     public @Nullable ServedResource match(AdmissionMatchContext matchContext) {
-        AdmissionRequest request = matchContext.request();
-        ServedResource version = everyResource ? request.resource() : version(matchContext);
+        AdmissionAttributes request = matchContext.request();
+        ServedResource version = everyResource ? request.served() : version(matchContext);
         return version != null
                         && !any(excluded, version, request)
                         && selectsNamespace(matchContext)
@@ -66,9 +66,9 @@ public final class AdmissionRuleMatcher {
     }
 
     private @Nullable ServedResource version(AdmissionMatchContext matchContext) {
-        AdmissionRequest request = matchContext.request();
-        if (any(rules, request.resource(), request)) {
-            return request.resource();
+        AdmissionAttributes request = matchContext.request();
+        if (any(rules, request.served(), request)) {
+            return request.served();
         }
         if (!exact) {
             for (JsonNode rule : rules) {
@@ -90,15 +90,18 @@ public final class AdmissionRuleMatcher {
         return labels == null || namespaces.matches(labels);
     }
 
-    private boolean selectsObject(AdmissionRequest request) {
-        return objects.matchesEverything() || selects(request.object()) || selects(request.old());
+    private boolean selectsObject(AdmissionAttributes request) {
+        return objects.matchesEverything()
+                || selects(request.object())
+                || selects(request.oldObject());
     }
 
     private boolean selects(@Nullable ObjectNode object) {
         return object != null && objects.matches(Json.at(object, "metadata", "labels"));
     }
 
-    private static boolean any(JsonNode rules, ServedResource resource, AdmissionRequest request) {
+    private static boolean any(
+            JsonNode rules, ServedResource resource, AdmissionAttributes request) {
         for (JsonNode rule : rules) {
             if (matches(rule, resource, request)) {
                 return true;
@@ -108,7 +111,7 @@ public final class AdmissionRuleMatcher {
     }
 
     private static boolean matches(
-            JsonNode rule, ServedResource resource, AdmissionRequest request) {
+            JsonNode rule, ServedResource resource, AdmissionAttributes request) {
         var kind = resource.kind();
         return has(rule.path("apiGroups"), kind.group())
                 && has(rule.path("apiVersions"), kind.version())
@@ -123,8 +126,8 @@ public final class AdmissionRuleMatcher {
      * Returns whether the resource has the rule's scope. A Namespace counts as cluster-scoped,
      * although requests for it carry its name as their namespace.
      */
-    private static boolean hasScope(String scope, AdmissionRequest request) {
-        boolean namespaced = request.resource().kind().namespaced();
+    private static boolean hasScope(String scope, AdmissionAttributes request) {
+        boolean namespaced = request.served().kind().namespaced();
         return scope.equals("*") || scope.equals(namespaced ? "Namespaced" : "Cluster");
     }
 

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.cel.library.AuthorizationCheck;
 import dev.kaptan.cel.library.AuthorizationCheck.Attribute;
 import dev.kaptan.cel.library.AuthorizationCheck.Decision;
@@ -15,11 +15,12 @@ final class CelAuthorizerVariables {
 
     private CelAuthorizerVariables() {}
 
-    static void addTo(Map<String, Object> values, AdmissionRequest request, Authorizer authorizer) {
+    static void addTo(
+            Map<String, Object> values, AdmissionAttributes request, Authorizer authorizer) {
         AuthorizationCheck check =
                 AuthorizationCheck.authorizer((requested, verb) ->
                         authorize(requested, verb, request.user(), authorizer));
-        var kind = request.resource().kind();
+        var kind = request.served().kind();
         values.put("authorizer", check);
         values.put(
                 "authorizer.requestResource",

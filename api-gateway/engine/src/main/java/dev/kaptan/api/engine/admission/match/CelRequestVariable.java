@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.match;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 
 /**
- * Builds the CEL variable {@code request}: an {@code admission.k8s.io/v1 AdmissionRequest} without
- * the objects.
+ * Builds the CEL variable {@code request}: an {@code admission.k8s.io/v1 AdmissionAttributes}
+ * without the objects.
  */
 public final class CelRequestVariable {
 
@@ -47,24 +47,24 @@ public final class CelRequestVariable {
                                                     .replace(
                                                             "RESOURCE",
                                                             NAMED_VERSION.formatted("resource"))),
-                            "kubernetes.AdmissionRequest",
+                            "kubernetes.AdmissionAttributes",
                             false));
 
     private CelRequestVariable() {}
 
-    static Object value(AdmissionRequest request, ServedResource version) {
+    static Object value(AdmissionAttributes request, ServedResource version) {
         return TYPE.valueOf(json(request, version));
     }
 
     /**
-     * Returns the AdmissionRequest with all fields, even empty ones, except the UID and objects.
+     * Returns the AdmissionAttributes with all fields, even empty ones, except the UID and objects.
      *
      * @param version the resource in the API version that the rules matched
      */
-    public static ObjectNode json(AdmissionRequest request, ServedResource version) {
+    public static ObjectNode json(AdmissionAttributes request, ServedResource version) {
         ObjectNode json = Json.object();
         kind(json, "kind", "resource", version.kind(), request);
-        kind(json, "requestKind", "requestResource", request.resource().kind(), request);
+        kind(json, "requestKind", "requestResource", request.served().kind(), request);
         json.put("subResource", request.subresource())
                 .put("requestSubResource", request.subresource())
                 .put("name", request.name())
@@ -81,7 +81,7 @@ public final class CelRequestVariable {
             String ofKind,
             String ofResource,
             Kind kind,
-            AdmissionRequest request) {
+            AdmissionAttributes request) {
         version(json, ofResource, kind).put("resource", kind.plural());
         Subresource own = request.subresourceKind();
         if (own == null) {

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.mutation;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
@@ -39,12 +39,12 @@ public final class MutationApplier {
      */
     public static boolean replace(
             ObjectNode mutated, AdmissionMatchContext matchContext, ServedResource version) {
-        AdmissionRequest request = matchContext.request();
+        AdmissionAttributes request = matchContext.request();
         ObjectNode object = request.requireObject();
         ObjectNode patched = served(mutated, request, version);
         keepSystemFields(patched, object);
         requireSameIdentity(patched, request);
-        ObjectValidation.applyDefaults(matchContext.kind(request.resource()), patched);
+        ObjectValidation.applyDefaults(matchContext.kind(request.served()), patched);
         if (patched.equals(object)) {
             return false;
         }
@@ -54,8 +54,8 @@ public final class MutationApplier {
     }
 
     private static ObjectNode served(
-            ObjectNode patched, AdmissionRequest request, ServedResource version) {
-        ServedResource desired = request.resource();
+            ObjectNode patched, AdmissionAttributes request, ServedResource version) {
+        ServedResource desired = request.served();
         if (desired == version || request.subresourceKind() != null) {
             return patched;
         }
@@ -81,9 +81,9 @@ public final class MutationApplier {
     }
 
     /** Rejects a mutation that changes the namespace or renames an existing object. */
-    private static void requireSameIdentity(ObjectNode patched, AdmissionRequest request) {
+    private static void requireSameIdentity(ObjectNode patched, AdmissionAttributes request) {
         boolean renamed =
-                request.old() != null && !MetadataFields.name(patched).equals(request.name());
+                request.oldObject() != null && !MetadataFields.name(patched).equals(request.name());
         if (renamed
                 || !MetadataFields.namespace(patched)
                         .equals(MetadataFields.namespace(request.requireObject()))) {

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.mutation;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.ChainReinvocationState;
 
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public final class MutatorReinvocationTracker {
     private @Nullable ObjectNode last;
 
     /** Starts a round of webhook or policy calls: the first one or the reinvocation. */
-    public void begin(AdmissionRequest request) {
+    public void begin(AdmissionAttributes request) {
         reinvocation = request.reinvocation();
         object = request.object();
         if (reinvocation.isReinvocation() && last != null && !last.equals(object)) {

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.match.AdmissionRuleMatcher;
 import dev.kaptan.api.engine.admission.match.CompilationCache;
@@ -81,8 +81,8 @@ final class AdmissionPolicySource<P> {
     }
 
     /** Returns whether the request targets a policy or binding. */
-    static boolean isExempt(AdmissionRequest request) {
-        var kind = request.resource().kind();
+    static boolean isExempt(AdmissionAttributes request) {
+        var kind = request.served().kind();
         return kind.group().equals(GROUP) && EXEMPT.contains(kind.plural());
     }
 
@@ -91,9 +91,9 @@ final class AdmissionPolicySource<P> {
      *
      * @throws ApiException Invalid if an expression does not compile
      */
-    void check(AdmissionRequest request) {
+    void check(AdmissionAttributes request) {
         ObjectNode policy = request.object();
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         if (policy == null
                 || !request.isFor(GROUP, policies)
                 || old != null && old.path("spec").equals(policy.path("spec"))) {
@@ -102,7 +102,7 @@ final class AdmissionPolicySource<P> {
         var errors = new FieldErrors();
         var unused = compiler.apply(policy.deepCopy(), errors);
         if (!errors.isEmpty()) {
-            var kind = request.resource().kind();
+            var kind = request.served().kind();
             throw ApiException.invalid(
                     kind.group(), kind.kind(), MetadataFields.name(policy), errors.causes());
         }

@@ -1,17 +1,20 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Upstream's MutatingAdmissionPolicy admission plugin. */
-public final class MutatingPolicyAdmission implements AdmissionPlugin {
+public final class MutatingPolicyAdmission
+        implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
     private final ResourceRegistry registry;
     private final Authorizer authorizer;
@@ -44,7 +47,8 @@ public final class MutatingPolicyAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void mutate(AdmissionRequest request) {
+    public void mutate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (request.object() == null
                 || AdmissionPolicySource.isExempt(request)
                 || !serving.getAsBoolean()) {
@@ -56,12 +60,13 @@ public final class MutatingPolicyAdmission implements AdmissionPlugin {
         }
     }
 
-    private AdmissionMatchContext subject(AdmissionRequest request) {
+    private AdmissionMatchContext subject(AdmissionAttributes request) {
         return new AdmissionMatchContext(request, registry.current(), authorizer);
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         policies.check(request);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.match.CelEvaluator;
@@ -30,7 +30,7 @@ final class MutatingPolicyDispatcher {
     /** The state that mutating policies keep between their first invocation and reinvocation. */
     private record PolicyReinvocationState(MutatorReinvocationTracker reinvocationContext) {}
 
-    private final AdmissionRequest request;
+    private final AdmissionAttributes request;
     private final Supplier<AdmissionMatchContext> subjects;
     private final PolicyParamResolver parameters;
     private final MutatorReinvocationTracker reinvocationContext;
@@ -43,7 +43,7 @@ final class MutatingPolicyDispatcher {
      * @param subjects supplies a match context for the object's current state
      */
     MutatingPolicyDispatcher(
-            AdmissionRequest request,
+            AdmissionAttributes request,
             Supplier<AdmissionMatchContext> subjects,
             PolicyParamResolver parameters) {
         this.request = request;

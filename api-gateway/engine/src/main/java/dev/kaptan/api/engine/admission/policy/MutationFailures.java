@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -17,11 +17,11 @@ import java.util.Objects;
  */
 final class MutationFailures {
 
-    private final AdmissionRequest request;
+    private final AdmissionAttributes request;
     private final List<Cause> causes = new ArrayList<>();
     private String reason = "";
 
-    MutationFailures(AdmissionRequest request) {
+    MutationFailures(AdmissionAttributes request) {
         this.request = request;
     }
 

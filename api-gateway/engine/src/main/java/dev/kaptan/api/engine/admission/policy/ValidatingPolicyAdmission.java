@@ -1,8 +1,6 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.policy.AdmissionPolicySource.BoundPolicy;
 import dev.kaptan.api.engine.admission.policy.PolicyParamResolver.PolicyParameter;
@@ -10,6 +8,9 @@ import dev.kaptan.api.engine.admission.policy.ValidatingPolicyEvaluator.Validati
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 
 import tools.jackson.databind.node.ArrayNode;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Upstream's ValidatingAdmissionPolicy admission plugin. */
-public final class ValidatingPolicyAdmission implements AdmissionPlugin {
+public final class ValidatingPolicyAdmission implements ValidatingAdmissionPlugin {
 
     /** Upstream's audit annotation for bindings with the {@code Audit} action. */
     private static final String FAILURES = "validation.policy.admission.k8s.io/validation_failure";
@@ -61,7 +62,8 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (AdmissionPolicySource.isExempt(request)) {
             policies.check(request);
             return;
@@ -86,7 +88,7 @@ public final class ValidatingPolicyAdmission implements AdmissionPlugin {
             AdmissionMatchContext matchContext,
             ArrayNode audited) {
         CommonPolicyParts policyParts = bound.policy().policyParts();
-        AdmissionRequest request = matchContext.request();
+        AdmissionAttributes request = matchContext.request();
         var validationActions = new ValidationActionExecutor(request, bound.binding(), audited);
         try {
             for (PolicyParameter parameter :

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.policy;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.policy.ValidatingPolicyEvaluator.ValidationFailure;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param audited collects the audit entries of all bindings
  */
 record ValidationActionExecutor(
-        AdmissionRequest request, AdmissionPolicyBinding binding, ArrayNode audited) {
+        AdmissionAttributes request, AdmissionPolicyBinding binding, ArrayNode audited) {
 
     /** Applies the binding's actions to a failure. Throws an ApiException for Deny. */
     void add(ValidationFailure validationFailure) {

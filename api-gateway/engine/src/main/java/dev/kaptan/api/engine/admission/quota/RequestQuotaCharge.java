@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.admission.quota;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.model.quota.QuotaEvaluator;
 import dev.kaptan.api.model.quota.QuotaState;
 import dev.kaptan.api.model.quota.ResourceAmounts;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,7 +49,7 @@ record RequestQuotaCharge(AdmissionRequest request, QuotaEvaluator evaluator, In
     /** Returns the full usage of a new object, or the increase for an updated one. */
     private ResourceAmounts usage(QuotaState quota, ObjectNode object) {
         ResourceAmounts usage = evaluator.usage(object, now);
-        ObjectNode old = request.old();
+        ObjectNode old = request.oldObject();
         return old != null && quota.matches(evaluator, old)
                 ? usage.minus(evaluator.usage(old, now))
                 : usage;

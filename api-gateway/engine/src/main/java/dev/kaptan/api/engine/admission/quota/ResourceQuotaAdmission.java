@@ -1,14 +1,15 @@
 package dev.kaptan.api.engine.admission.quota;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.quota.QuotaEvaluator;
 import dev.kaptan.api.model.quota.QuotaState;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +22,7 @@ import java.util.List;
  * computed. Usage is updated by compare-and-set in the store, so any number of gateways can write
  * concurrently.
  */
-public final class ResourceQuotaAdmission implements AdmissionPlugin {
+public final class ResourceQuotaAdmission implements ValidatingAdmissionPlugin {
 
     private final ServedResource quotas;
     private final QuotaLedger ledger;
@@ -39,7 +40,8 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         if (!isCounted(request)) {
             return;
         }
@@ -48,10 +50,10 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (all.isEmpty()) {
             return;
         }
-        Kind kind = request.resource().kind();
+        Kind kind = request.served().kind();
         QuotaEvaluator evaluator = QuotaEvaluator.of(kind.group(), kind.plural());
         ObjectNode object = request.requireObject();
-        if (request.old() != null && !evaluator.mayChangeUsage(object, request.old())) {
+        if (request.oldObject() != null && !evaluator.mayChangeUsage(object, request.oldObject())) {
             return;
         }
         List<String> counting =
@@ -66,8 +68,8 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     /**
      * Returns whether quotas apply to the request. As in upstream, Events and Bindings are exempt.
      */
-    private static boolean isCounted(AdmissionRequest request) {
-        Kind kind = request.resource().kind();
+    private static boolean isCounted(AdmissionAttributes request) {
+        Kind kind = request.served().kind();
         return request.operation() != Operation.DELETE
                 && !request.namespace().isEmpty()
                 && kind.namespaced()
@@ -79,7 +81,8 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     /**
      * Charges all quotas. Checks them first if there are several, so that a rejection charges none.
      */
-    private void charge(AdmissionRequest request, List<String> quotas, RequestQuotaCharge demand) {
+    private void charge(
+            AdmissionAttributes request, List<String> quotas, RequestQuotaCharge demand) {
         if (request.dryRun()) {
             quotas.forEach(quota -> ledger.dryRun(quota, demand));
             return;

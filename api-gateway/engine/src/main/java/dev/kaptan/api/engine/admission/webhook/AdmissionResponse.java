@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.admission.webhook;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.webhook.WebhookCallException;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
+import dev.kaptan.plugin.admission.AdmissionRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,16 @@
 package dev.kaptan.api.engine.admission.webhook;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.mutation.MutatorReinvocationTracker;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 
 import java.util.List;
@@ -17,7 +19,8 @@ import java.util.List;
  * Upstream's MutatingAdmissionWebhook: calls the matching webhooks in sequence, each with the
  * object as mutated by the previous one.
  */
-public final class MutatingAdmissionWebhook implements AdmissionPlugin {
+public final class MutatingAdmissionWebhook
+        implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {
 
     private final ResourceRegistry registry;
     private final Authorizer authorizer;
@@ -44,7 +47,8 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
     }
 
     @Override
-    public void mutate(AdmissionRequest request) {
+    public void mutate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         List<AdmissionWebhook> hooks = source.hooks(request);
         if (hooks.isEmpty() || !caller.isServing()) {
             return;
@@ -96,7 +100,8 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         source.check(request);
     }
 }

@@ -1,14 +1,15 @@
 package dev.kaptan.api.engine.admission.webhook;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionTrace;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.registry.ResourceRegistry;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
@@ -23,7 +24,7 @@ import java.util.concurrent.Future;
  * Upstream's ValidatingAdmissionWebhook: calls all matching webhooks concurrently. Any of them may
  * reject the write.
  */
-public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
+public final class ValidatingAdmissionWebhook implements ValidatingAdmissionPlugin {
 
     private final ResourceRegistry registry;
     private final Authorizer authorizer;
@@ -51,7 +52,8 @@ public final class ValidatingAdmissionWebhook implements AdmissionPlugin {
     }
 
     @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
         source.check(request);
         List<AdmissionWebhook> hooks = source.hooks(request);
         if (hooks.isEmpty() || !caller.isServing()) {

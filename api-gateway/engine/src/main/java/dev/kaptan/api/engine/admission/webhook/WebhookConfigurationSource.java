@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.admission.webhook;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.CompilationCache;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
@@ -43,8 +43,8 @@ final class WebhookConfigurationSource {
     }
 
     /** Returns all webhooks that could match a write. */
-    List<AdmissionWebhook> hooks(AdmissionRequest request) {
-        var kind = request.resource().kind();
+    List<AdmissionWebhook> hooks(AdmissionAttributes request) {
+        var kind = request.served().kind();
         if (kind.group().equals(GROUP) && EXEMPT.contains(kind.plural())) {
             return List.of();
         }
@@ -61,11 +61,11 @@ final class WebhookConfigurationSource {
      *
      * @throws ApiException Invalid if one does not compile
      */
-    void check(AdmissionRequest request) {
+    void check(AdmissionAttributes request) {
         ObjectNode configuration = request.object();
         if (configuration == null
-                || !request.resource().kind().equals(configurations.kind())
-                || isUnchanged(configuration.path("webhooks"), request.old())) {
+                || !request.served().kind().equals(configurations.kind())
+                || isUnchanged(configuration.path("webhooks"), request.oldObject())) {
             return;
         }
         FieldErrors errors = AdmissionWebhook.checkConditions(configuration);

@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine.admission.webhook;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.match.AdmissionMatchContext;
 import dev.kaptan.api.engine.admission.mutation.MutationApplier;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -10,6 +9,7 @@ import dev.kaptan.api.model.decode.ObjectDecoder;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.patch.JsonPatch;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,7 +32,7 @@ final class WebhookPatchApplier {
             AdmissionWebhook hook,
             AdmissionMatchContext matchContext,
             ServedResource version) {
-        AdmissionRequest request = matchContext.request();
+        AdmissionAttributes request = matchContext.request();
         ObjectNode before = matchContext.object(version);
         if (before == null || request.object() == null) {
             throw ApiException.internalError(

@@ -1,14 +1,15 @@
 package dev.kaptan.api.engine.extension.crd;
 
-import dev.kaptan.api.engine.admission.AdmissionPlugin;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
+import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
 
 import java.util.function.Predicate;
 
 /** Rejects new objects whose CRD is being deleted. */
-public final class TerminatingCrdAdmission implements AdmissionPlugin {
+public final class TerminatingCrdAdmission implements MutatingAdmissionPlugin {
 
     private final Predicate<String> terminating;
 
@@ -23,8 +24,9 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
     }
 
     @Override
-    public void mutate(AdmissionRequest request) {
-        var kind = request.resource().kind();
+    public void mutate(AdmissionRequest view) {
+        var request = AdmissionAttributes.of(view);
+        var kind = request.served().kind();
         if (request.operation() == Operation.CREATE
                 && kind.strategy() instanceof CustomResourceStrategy
                 && terminating.test(kind.qualifiedResource())) {

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.rest.service;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.model.builtin.service.ClusterIpValidation;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
@@ -21,11 +21,12 @@ final class IpFamilyValidator {
      *
      * @throws ApiException Invalid if the Service is rejected
      */
-    static void require(ObjectNode spec, AdmissionRequest request) {
+    static void require(ObjectNode spec, AdmissionAttributes request) {
         if (needsNoAddress(spec)) {
             return;
         }
-        JsonNode stored = request.old() == null ? Json.object() : request.old().path("spec");
+        JsonNode stored =
+                request.oldObject() == null ? Json.object() : request.oldObject().path("spec");
         JsonNode old = needsNoAddress(stored) ? Json.object() : stored;
         var errors = new FieldErrors();
         String policy = Json.text(spec, "ipFamilyPolicy");

@@ -2,8 +2,7 @@ package dev.kaptan.api.engine.rest.service;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.Reservation;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
@@ -14,6 +13,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.helpers.net.IpAddress;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +76,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     @Override
-    public void allocate(AdmissionRequest request) {
-        ObjectNode old = request.old();
+    public void allocate(AdmissionAttributes request) {
+        ObjectNode old = request.oldObject();
         if (request.isFor(NETWORKING, "ipaddresses")
                 && request.operation() == Operation.DELETE
                 && old != null
@@ -111,7 +111,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     private void allocateAddress(
-            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionAttributes request) {
         String ip = Json.text(spec, "clusterIP");
         if (Json.text(spec, "type").equals("ExternalName")) {
             return;
@@ -157,7 +157,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     private void requireAddress(
-            String ip, PendingAllocations pendingAllocations, AdmissionRequest request) {
+            String ip, PendingAllocations pendingAllocations, AdmissionAttributes request) {
         String failure = "failed to allocate IP " + ip + ": ";
         if (!ranges.contains(ip)) {
             throw invalid(
@@ -226,7 +226,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     private void allocatePorts(
-            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionAttributes request) {
         String type = Json.text(spec, "type");
         boolean balanced = type.equals("LoadBalancer");
         if (!balanced && !type.equals("NodePort")) {
@@ -240,7 +240,8 @@ public final class ServiceAllocator implements IpAndPortAllocator {
                 requirePort(
                         requested, "spec.ports[" + i + "].nodePort", pendingAllocations, request);
             } else if (needed) {
-                ObjectNode twin = request.old() == null ? withSameNumber(all, all.get(i)) : null;
+                ObjectNode twin =
+                        request.oldObject() == null ? withSameNumber(all, all.get(i)) : null;
                 all.get(i)
                         .put(
                                 "nodePort",
@@ -265,7 +266,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
 
     /** Allocates the port on which a load balancer checks whether each node has endpoints. */
     private void allocateHealthCheck(
-            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionRequest request) {
+            ObjectNode spec, PendingAllocations pendingAllocations, AdmissionAttributes request) {
         String field = "healthCheckNodePort";
         int requested = spec.path(field).asInt(0);
         boolean needed =
@@ -292,7 +293,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
             int port,
             String field,
             PendingAllocations pendingAllocations,
-            AdmissionRequest request) {
+            AdmissionAttributes request) {
         if (pendingAllocations.old.nodePorts().contains(Integer.toString(port))) {
             return;
         }
@@ -324,7 +325,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     private static ApiException invalid(
-            AdmissionRequest request, String field, String value, String explanation) {
+            AdmissionAttributes request, String field, String value, String explanation) {
         var cause =
                 new Cause(
                         "FieldValueInvalid", "Invalid value: " + value + ": " + explanation, field);

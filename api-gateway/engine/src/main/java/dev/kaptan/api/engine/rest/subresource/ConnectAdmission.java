@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine.rest.subresource;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
@@ -10,6 +9,7 @@ import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.rest.subresource;
 
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.rest.write.AdmissionView;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.json.Json;
@@ -99,8 +99,8 @@ record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
     }
 
     @Override
-    public void mutate(AdmissionChain admission, AdmissionRequest write) {
-        AdmissionRequest scaling = shown(write);
+    public void mutate(AdmissionChain admission, AdmissionAttributes write) {
+        AdmissionAttributes scaling = shown(write);
         admission.mutate(scaling);
         if (!custom) {
             requireValid(scaling.requireObject());
@@ -109,13 +109,13 @@ record ScaleView(ScalePaths paths, boolean custom) implements AdmissionView {
     }
 
     @Override
-    public void validate(AdmissionChain admission, AdmissionRequest write) {
+    public void validate(AdmissionChain admission, AdmissionAttributes write) {
         admission.validate(shown(write));
     }
 
-    private AdmissionRequest shown(AdmissionRequest write) {
+    private AdmissionAttributes shown(AdmissionAttributes write) {
         return write.withObjects(
-                of(write.requireObject()), of(Objects.requireNonNull(write.old())));
+                of(write.requireObject()), of(Objects.requireNonNull(write.oldObject())));
     }
 
     private static void requireValid(ObjectNode scale) {

@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.rest.subresource;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.rest.write.RequestBodyDecoder;
 import dev.kaptan.api.engine.rest.write.WriteTarget;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.rest.write;
 
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 
 /**
  * Determines which object admission sees for a write. Usually it is the object itself, but a
@@ -16,19 +16,19 @@ public interface AdmissionView {
     AdmissionView NOTHING =
             new AdmissionView() {
                 @Override
-                public void mutate(AdmissionChain admission, AdmissionRequest write) {}
+                public void mutate(AdmissionChain admission, AdmissionAttributes write) {}
 
                 @Override
-                public void validate(AdmissionChain admission, AdmissionRequest write) {}
+                public void validate(AdmissionChain admission, AdmissionAttributes write) {}
             };
 
     /** Runs mutating admission and leaves its changes in the object of {@code write}. */
-    default void mutate(AdmissionChain admission, AdmissionRequest write) {
+    default void mutate(AdmissionChain admission, AdmissionAttributes write) {
         admission.mutate(write);
     }
 
     /** Runs validating admission. */
-    default void validate(AdmissionChain admission, AdmissionRequest write) {
+    default void validate(AdmissionChain admission, AdmissionAttributes write) {
         admission.validate(write);
     }
 }

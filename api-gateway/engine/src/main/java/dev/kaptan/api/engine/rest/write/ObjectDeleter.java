@@ -1,7 +1,7 @@
 package dev.kaptan.api.engine.rest.write;
 
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.registry.ConditionalWriteResult;
 import dev.kaptan.api.engine.registry.StoredObject;
@@ -189,7 +189,7 @@ public final class ObjectDeleter {
     }
 
     private ConditionalWriteResult attempt(
-            WriteTarget target, DeletionPlan plan, StoredObject old, AdmissionRequest request) {
+            WriteTarget target, DeletionPlan plan, StoredObject old, AdmissionAttributes request) {
         if (plan.object().equals(old.object()) && !plan.gone()) {
             return new ConditionalWriteResult.Done(old);
         }

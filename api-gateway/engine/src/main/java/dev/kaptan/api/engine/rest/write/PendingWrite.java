@@ -1,10 +1,10 @@
 package dev.kaptan.api.engine.rest.write;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ record PendingWrite(
                 target.named(name), writeScope, view, object, old, recorded, effects);
     }
 
-    AdmissionRequest admission() {
+    AdmissionAttributes admission() {
         var operation = old == null ? Operation.CREATE : Operation.UPDATE;
         return target.admission(operation, object, oldObject(), effects);
     }

@@ -1,8 +1,8 @@
 package dev.kaptan.api.engine.rest.write;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import tools.jackson.databind.node.ObjectNode;
 

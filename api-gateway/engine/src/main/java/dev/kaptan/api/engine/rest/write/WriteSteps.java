@@ -1,7 +1,6 @@
 package dev.kaptan.api.engine.rest.write;
 
 import dev.kaptan.api.engine.admission.AdmissionChain;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.registry.ConditionalWriteResult;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -18,6 +17,7 @@ import dev.kaptan.api.model.release.DisabledFields;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;
 

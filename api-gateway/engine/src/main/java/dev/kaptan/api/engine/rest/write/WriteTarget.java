@@ -1,12 +1,12 @@
 package dev.kaptan.api.engine.rest.write;
 
-import dev.kaptan.api.engine.admission.AdmissionRequest;
-import dev.kaptan.api.engine.admission.AdmissionRequest.Operation;
+import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.admission.WriteSideEffects;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
@@ -109,7 +109,7 @@ public record WriteTarget(
     }
 
     /** Builds the admission request for a write. */
-    public AdmissionRequest admission(
+    public AdmissionAttributes admission(
             Operation operation,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old,
@@ -118,19 +118,20 @@ public record WriteTarget(
     }
 
     /** Builds the admission request for a deletion, with the client's DeleteOptions. */
-    AdmissionRequest deletion(ObjectNode old, DeletionOptions deletion, WriteSideEffects effects) {
+    AdmissionAttributes deletion(
+            ObjectNode old, DeletionOptions deletion, WriteSideEffects effects) {
         return admission(
                 Operation.DELETE, null, old, deletion.toJson(), deletion.dryRun(), effects);
     }
 
-    private AdmissionRequest admission(
+    private AdmissionAttributes admission(
             Operation operation,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old,
             ObjectNode optionsJson,
             boolean isDryRun,
             WriteSideEffects effects) {
-        return new AdmissionRequest(
+        return new AdmissionAttributes(
                 operation,
                 resource,
                 subresource,

@@ -4,6 +4,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Subresource;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.authentication.User;
 
 import org.jspecify.annotations.Nullable;
@@ -11,40 +12,37 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A write or connect request under admission.
+ * The server's side of an {@link AdmissionRequest}, with what some built-in plugins need beyond the
+ * public interface: the served resource, reservations and the reinvocation state.
  *
- * @param subresource empty for the main resource
- * @param name empty if the server will generate one
- * @param object the new object, which mutating plugins modify; null for deletions. For a connection
- *     it holds the connect options, and for some subresources it has {@link #subresourceKind
- *     another kind}
- * @param old the existing object, never modified; null for creations
- * @param options the request options ({@code CreateOptions} etc.) with kind and version, never
- *     modified
  * @param effects the side effects of this attempt
  */
-public record AdmissionRequest(
+public record AdmissionAttributes(
         Operation operation,
-        ServedResource resource,
+        ServedResource served,
         String subresource,
         String namespace,
         String name,
         @Nullable ObjectNode object,
-        @Nullable ObjectNode old,
+        @Nullable ObjectNode oldObject,
         User user,
         boolean dryRun,
         ObjectNode options,
-        WriteSideEffects effects) {
+        WriteSideEffects effects)
+        implements AdmissionRequest {
 
-    /** The admission operation. {@code CONNECT} opens a stream or proxy and writes nothing. */
-    public enum Operation {
-        CREATE,
-        UPDATE,
-        DELETE,
-        CONNECT
+    /** Returns the attributes behind the view that a plugin gets. */
+    public static AdmissionAttributes of(AdmissionRequest request) {
+        return (AdmissionAttributes) request;
     }
 
-    /** Adds a Warning header to the response if the write succeeds. */
+    @Override
+    public GroupVersionResource resource() {
+        var kind = served.kind();
+        return new GroupVersionResource(kind.group(), kind.version(), kind.plural());
+    }
+
+    @Override
     public void warn(String text) {
         effects.warn(text);
     }
@@ -59,14 +57,11 @@ public record AdmissionRequest(
         effects.add(reservation);
     }
 
-    /**
-     * Returns whether the request targets this resource and not a subresource. An empty {@code
-     * group} is the core group.
-     */
+    @Override
     public boolean isFor(String group, String plural) {
         return subresource.isEmpty()
-                && resource.kind().group().equals(group)
-                && resource.kind().plural().equals(plural);
+                && served.kind().group().equals(group)
+                && served.kind().plural().equals(plural);
     }
 
     /**
@@ -74,43 +69,49 @@ public record AdmissionRequest(
      * connect options), otherwise null.
      */
     public @Nullable Subresource subresourceKind() {
-        Subresource own = subresource.isEmpty() ? null : resource.kind().subresource(subresource);
-        return own != null && (own.scale() != null || !own.kind().equals(resource.kind().kind()))
+        Subresource own = subresource.isEmpty() ? null : served.kind().subresource(subresource);
+        return own != null && (own.scale() != null || !own.kind().equals(served.kind().kind()))
                 ? own
                 : null;
     }
 
     /** Returns a copy with other new and old objects, such as their Scale representations. */
-    public AdmissionRequest withObjects(ObjectNode shown, ObjectNode shownOld) {
-        return new AdmissionRequest(
+    public AdmissionAttributes withObjects(ObjectNode shown, ObjectNode shownOld) {
+        return with(shown, shownOld, options, effects);
+    }
+
+    /** Returns a copy that shares nothing mutable, for a call that may outlive the request. */
+    public AdmissionAttributes detached() {
+        return with(
+                object == null ? null : object.deepCopy(),
+                oldObject == null ? null : oldObject.deepCopy(),
+                options.deepCopy(),
+                new WriteSideEffects());
+    }
+
+    private AdmissionAttributes with(
+            @Nullable ObjectNode after,
+            @Nullable ObjectNode before,
+            ObjectNode newOptions,
+            WriteSideEffects newEffects) {
+        return new AdmissionAttributes(
                 operation,
-                resource,
+                served,
                 subresource,
                 namespace,
                 name,
-                shown,
-                shownOld,
+                after,
+                before,
                 user,
                 dryRun,
-                options,
-                effects);
-    }
-
-    /**
-     * Returns the object.
-     *
-     * @throws IllegalStateException if the operation has none
-     */
-    public ObjectNode requireObject() {
-        if (object == null) {
-            throw new IllegalStateException(operation + " has no object");
-        }
-        return object;
+                newOptions,
+                newEffects);
     }
 
     /** Returns a Forbidden error, which uses the generateName if the object has no name yet. */
+    @Override
     public ApiException forbidden(String explanation) {
-        var kind = resource.kind();
+        var kind = served.kind();
         String shown =
                 name.isEmpty() && object != null
                         ? Json.text(object, "metadata", "generateName")

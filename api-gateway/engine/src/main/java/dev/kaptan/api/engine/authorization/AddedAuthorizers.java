@@ -1,0 +1,62 @@
+package dev.kaptan.api.engine.authorization;
+
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
+import dev.kaptan.plugin.authorization.Authorizer.Decision;
+import dev.kaptan.service.concurrent.PluginGuard;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Places the added authorizers in the authorizer chain (ADR 85). */
+public final class AddedAuthorizers {
+
+    private static final Set<String> BUILT_IN_NAMES = Set.of("Node", "RBAC", "Webhook");
+    private static final List<String> COMPONENT_PREFIXES =
+            List.of(
+                    "system:kube-",
+                    "system:kaptan-",
+                    "system:node:",
+                    "system:serviceaccount:kube-system:");
+
+    private AddedAuthorizers() {}
+
+    /**
+     * Returns the union in which the added authorizers come first, so that they can deny. For the
+     * cluster's components they come last, so that a broken one does not stop the cluster.
+     */
+    public static Authorizer around(List<Authorizer> configured, Plugins plugins) {
+        var added =
+                plugins.ofType(Authorizer.class, BUILT_IN_NAMES).stream()
+                        .map(AddedAuthorizers::guarded)
+                        .toList();
+        var addedLast = union(configured, added);
+        if (added.isEmpty()) {
+            return addedLast;
+        }
+        var addedFirst = union(added, configured);
+        return (user, request) ->
+                (isComponent(user) ? addedLast : addedFirst).authorize(user, request);
+    }
+
+    private static Authorizer union(List<Authorizer> first, List<Authorizer> second) {
+        return new UnionAuthorizer(Stream.concat(first.stream(), second.stream()).toList());
+    }
+
+    private static boolean isComponent(User user) {
+        return COMPONENT_PREFIXES.stream().anyMatch(user.name()::startsWith);
+    }
+
+    private static Authorizer guarded(Authorizer plugin) {
+        var guard = new PluginGuard(plugin.name(), plugin.timeout());
+        return (user, request) -> {
+            try {
+                return guard.call(user.name(), () -> plugin.authorize(user, request));
+            } catch (PluginGuard.PluginException failure) {
+                return new Decision.Denied(String.valueOf(failure.getMessage()));
+            }
+        };
+    }
+}
