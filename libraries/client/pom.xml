@@ -65,7 +65,7 @@
     <!-- Tests run against the real API server. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-engine</artifactId>
+      <artifactId>kaptan-api-http</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,6 +13,5 @@ logging:
     org.eclipse.jetty: warn
     org.springframework: error
     # The main class reports a failed start in one line.
-    org.eclipse.jetty.ee11.webapp: "off"
     org.springframework.boot.SpringApplication: "off"
     org.springframework.boot.diagnostics: "off"

@@ -12,6 +12,8 @@ import dev.kaptan.gateway.reload.ConfigReloadMetrics;
 import dev.kaptan.gateway.reload.DerivedValue;
 import dev.kaptan.gateway.security.AnonymousAccess;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
+import dev.kaptan.gateway.security.BearerToken;
+import dev.kaptan.gateway.security.ProviderAuthenticator;
 import dev.kaptan.gateway.security.StaticTokenAuthenticator;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.gateway.webhook.KubeconfigWebhookClient;
@@ -21,8 +23,10 @@ import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.security.authentication.AuthenticationProvider;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -64,6 +68,7 @@ class ConfigFilesConfiguration {
             GatewayProperties properties,
             WebUiSessions sessions,
             ConfigFileWatcher files,
+            ObjectProvider<AuthenticationProvider> providers,
             MeterRegistry meters) {
         var all = new ArrayList<TokenAuthenticator>();
         all.add(sessions::authenticate);
@@ -73,8 +78,13 @@ class ConfigFilesConfiguration {
         }
         Supplier<OidcAndAnonymousConfig> rules = authenticationRules(properties, files, meters);
         all.add((token, audiences) -> rules.get().tokens().authenticate(token, audiences));
-        return new AuthenticatorConfig(
-                all, tokenWebhooks(properties, files), () -> anonymous(properties, rules.get()));
+        var remote = new ArrayList<TokenAuthenticator>();
+        providers
+                .orderedStream()
+                .filter(provider -> provider.supports(BearerToken.class))
+                .forEach(provider -> remote.add(ProviderAuthenticator.adapt(provider)));
+        remote.addAll(tokenWebhooks(properties, files));
+        return new AuthenticatorConfig(all, remote, () -> anonymous(properties, rules.get()));
     }
 
     /**

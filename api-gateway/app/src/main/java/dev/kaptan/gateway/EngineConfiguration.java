@@ -23,8 +23,6 @@ import dev.kaptan.plugin.Plugins;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.web.server.context.WebServerInitializedEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -94,12 +92,6 @@ class EngineConfiguration {
     @Bean
     ExtensionTlsContextCache extensionTls(GatewayProperties properties) {
         return new ExtensionTlsContextCache(FrontProxyIdentity.of(properties));
-    }
-
-    /** Starts the engine once the web server is listening, because the port is known only then. */
-    @Bean
-    ApplicationListener<WebServerInitializedEvent> startEngineOnServerStart(EngineStarter engine) {
-        return event -> engine.start(event.getWebServer().getPort());
     }
 
     private static ApiServerConfig.ServiceAccountKeys keys(GatewayProperties.ServiceAccount files) {

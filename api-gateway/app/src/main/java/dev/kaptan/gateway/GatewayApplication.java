@@ -83,7 +83,7 @@ public class GatewayApplication {
 
     static SpringApplication application() {
         var application = new SpringApplication(GatewayApplication.class);
-        application.setWebApplicationType(WebApplicationType.SERVLET);
+        application.setWebApplicationType(WebApplicationType.NONE);
         application.setRegisterShutdownHook(false);
         application.setDefaultProperties(Map.of("spring.config.name", "kaptan-gateway"));
         return application;

@@ -3,11 +3,11 @@ package dev.kaptan.gateway;
 import dev.kaptan.api.engine.admission.podsecurity.LevelVersion;
 import dev.kaptan.api.engine.admission.podsecurity.NamespacePolicy;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
+import dev.kaptan.api.http.ListenAddress;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.audit.AuditSettings;
 import dev.kaptan.gateway.etcd.EtcdEndpoints;
 import dev.kaptan.gateway.oidc.OidcSettings;
-import dev.kaptan.gateway.server.ListenAddress;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.server.metrics.DeferredMeters;
+import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.service.metrics.ProcessMetrics;
 
@@ -12,11 +14,8 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 
-import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusScrapeEndpoint;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-
-import java.util.Properties;
 
 @Configuration(proxyBeanMethods = false)
 class MetricsConfiguration {
@@ -41,8 +40,8 @@ class MetricsConfiguration {
     }
 
     @Bean
-    PrometheusScrapeEndpoint scrapeEndpoint(PrometheusMeterRegistry meters) {
-        return new PrometheusScrapeEndpoint(meters.getPrometheusRegistry(), new Properties());
+    RequestMetrics requestMetrics(PrometheusMeterRegistry meters) {
+        return new RequestMetrics(new DeferredMeters(meters));
     }
 
     @Bean

@@ -2,7 +2,6 @@ package dev.kaptan.gateway;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.web.server.PortInUseException;
 
 /** Describes in one line why startup failed and how to fix it. */
 final class StartupFailureDescriber {
@@ -10,13 +9,6 @@ final class StartupFailureDescriber {
     private StartupFailureDescriber() {}
 
     static String describe(Throwable failure) {
-        var taken = cause(failure, PortInUseException.class);
-        if (taken != null) {
-            return "port "
-                    + taken.getPort()
-                    + " is in use: stop the process that listens on it, or set"
-                    + " kaptan.gateway.listen";
-        }
         var ours = cause(failure, IllegalArgumentException.class);
         var message = String.valueOf((ours == null ? root(failure) : ours).getMessage());
         return boundProperty(failure, message) + message.lines().findFirst().orElse("");

@@ -1,11 +1,9 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.server.RequestFilter;
 import dev.kaptan.api.engine.storage.ValueTransformer;
-import dev.kaptan.gateway.security.UserAuthenticationToken;
 import dev.kaptan.gateway.trace.PodCapturingValueTransformer;
 import dev.kaptan.gateway.trace.RequestTraceExporter;
-
-import jakarta.servlet.Filter;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -26,21 +24,14 @@ class TracingConfiguration {
 
     static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
-    /**
-     * Hides the filter from Spring Boot, which would register a {@code Filter} bean a second time,
-     * ahead of the security chain.
-     */
-    record TracingFilterHolder(Filter filter) {}
-
     @Bean
     RequestTraceExporter traceExport(@Value("${" + ENDPOINT + "}") String endpoint) {
         return new RequestTraceExporter(endpoint);
     }
 
     @Bean
-    TracingFilterHolder tracing(RequestTraceExporter export) {
-        return new TracingFilterHolder(
-                export.filter(UserAuthenticationToken::current, Clock.systemUTC()));
+    RequestFilter tracing(RequestTraceExporter export) {
+        return export.filter(Clock.systemUTC());
     }
 
     @Bean

@@ -1,12 +1,17 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.server.Auditor;
+import dev.kaptan.api.engine.server.ChainPorts;
+import dev.kaptan.api.engine.server.HandlerChain;
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.server.RequestLimits;
+import dev.kaptan.api.engine.server.authentication.RequestAuthenticator;
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.gateway.engine.EngineStarter;
-import dev.kaptan.gateway.fairshare.FairShareLimiter;
-import dev.kaptan.gateway.flowcontrol.RequestMetrics;
-import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.MetricsHandler;
-import dev.kaptan.gateway.http.RequestLifecycleFilter;
-import dev.kaptan.gateway.http.RequestTimeoutEnforcer;
+import dev.kaptan.gateway.engine.HeapUsageMonitor;
 import dev.kaptan.gateway.inprocess.InProcessGateway;
 import dev.kaptan.gateway.node.ExtensionServerProxy;
 import dev.kaptan.gateway.node.ExtensionTlsContextCache;
@@ -14,130 +19,98 @@ import dev.kaptan.gateway.node.KubeletSummaryClient;
 import dev.kaptan.gateway.node.LocalEndpoints;
 import dev.kaptan.gateway.node.NodeStreamConnector;
 import dev.kaptan.gateway.node.ProxyRequestForwarder;
-import dev.kaptan.gateway.security.UserAuthenticationToken;
-import dev.kaptan.gateway.server.GracefulShutdown;
-import dev.kaptan.gateway.server.InFlightRequestTracker;
-import dev.kaptan.gateway.server.JettyServerSetup;
 import dev.kaptan.gateway.swagger.SwaggerUiFilter;
 import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.gateway.ui.LoginCodeHandler;
 import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
-import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusScrapeEndpoint;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.Ordered;
-import org.springframework.security.web.FilterChainProxy;
-import org.springframework.web.HttpRequestHandler;
-import org.springframework.web.servlet.DispatcherServlet;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
-import org.springframework.web.servlet.mvc.HttpRequestHandlerAdapter;
 
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
+import java.util.function.UnaryOperator;
 
 import javax.net.ssl.SSLContext;
 
-/** Spring configuration for the HTTPS server, the dispatcher servlet and its handlers. */
+/** Spring configuration for the handler chain and its transports. */
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration {
 
-    static final int ENTRY_ORDER = Ordered.HIGHEST_PRECEDENCE;
-
-    /**
-     * Request bodies may use the heap size divided by this number. The share is small, because
-     * decoded bodies are several times larger.
-     */
-    private static final int REQUEST_BODY_HEAP_DIVISOR = 16;
-
-    private static final int RESPONSE_HEAP_DIVISOR = 8;
-
     @Bean
-    JettyServletWebServerFactory webServer(
-            GatewayProperties properties, ServerTlsMaterial tls, GracefulShutdown shutdown) {
-        return JettyServerSetup.factory(
-                TlsContexts.server(tls.identity(), tls.clientAuthorities()),
-                properties.listen(),
-                properties.bridgeAddress(),
-                shutdown);
-    }
-
-    @Bean
-    GracefulShutdown gracefulShutdown(
-            EngineStarter engine, InFlightRequestTracker running, GatewayProperties properties) {
-        var times = properties.shutdown();
-        return new GracefulShutdown(engine, running, times.delayDuration(), times.timeout());
-    }
-
-    @Bean
-    InFlightRequestTracker runningRequests() {
-        return new InFlightRequestTracker();
-    }
-
-    @Bean
-    DispatcherServlet dispatcherServlet() {
-        var servlet = new DispatcherServlet();
-        servlet.setPublishEvents(false);
-        servlet.setDispatchOptionsRequest(true);
-        servlet.setDispatchTraceRequest(true);
-        return servlet;
-    }
-
-    @Bean
-    ServletRegistrationBean<DispatcherServlet> dispatcherRegistration(DispatcherServlet servlet) {
-        var registration = new ServletRegistrationBean<>(servlet, "/");
-        registration.setLoadOnStartup(1);
-        return registration;
-    }
-
-    @Bean
-    HttpRequestHandlerAdapter handlerAdapter() {
-        return new HttpRequestHandlerAdapter();
-    }
-
-    @Bean
-    SimpleUrlHandlerMapping handlers(
-            ApiHandler api, PrometheusScrapeEndpoint metrics, WebUiSessions sessions) {
-        return new SimpleUrlHandlerMapping(
-                Map.of(
-                        "/metrics",
-                        new MetricsHandler(metrics),
-                        LoginCodeHandler.PATH,
-                        new LoginCodeHandler(sessions),
-                        "/**",
-                        api));
-    }
-
-    @Bean
-    ApiHandler apiHandler(
+    HandlerChain handlerChain(
+            GatewayProperties properties,
             EngineStarter engine,
             RequestMetrics metrics,
-            NodeStreamConnector nodeStreams,
+            Auditor auditor,
+            @Qualifier("tracing") ObjectProvider<RequestFilter> tracing,
+            WebUiSessions sessions) {
+        var limits = properties.limits();
+        var webUi = new WebUiFilter(sessions);
+        var swaggerUi = new SwaggerUiFilter();
+        return new HandlerChain(
+                engine,
+                new RequestLimits(
+                        limits.reading() + limits.mutating(),
+                        limits.requests(),
+                        new HeapUsageMonitor(limits.fullHeap())::isNearlyFull),
+                metrics,
+                new ChainPorts(
+                        (exchange, api) ->
+                                webUi.filter(exchange, other -> swaggerUi.filter(other, api)),
+                        auditor,
+                        UnaryOperator.identity(),
+                        tracing.getIfAvailable(() -> RequestFilter.NONE),
+                        Map.of(LoginCodeHandler.PATH, new LoginCodeHandler(sessions)::serve)));
+    }
+
+    /**
+     * The entry of both transports. The clients in this process, if there are any, use it from now
+     * on.
+     */
+    @Bean
+    RequestHandler requestHandler(
+            HandlerChain chain,
+            RequestAuthenticator authenticator,
+            BackendForwarder backends,
+            EngineStarter engine,
+            ObjectProvider<InProcessGateway> local) {
+        var entry = chain.entry(authenticator).forwardingTo(backends);
+        local.ifAvailable(gateway -> gateway.connect(entry, engine));
+        return entry;
+    }
+
+    @Bean
+    HttpsServer httpsServer(
+            GatewayProperties properties,
+            ServerTlsMaterial tls,
+            RequestHandler requests,
+            EngineStarter engine) {
+        return new HttpsServer(
+                properties,
+                TlsContexts.server(tls.identity(), tls.clientAuthorities()),
+                requests,
+                engine);
+    }
+
+    @Bean
+    BackendForwarder backends(
+            NodeStreamConnector nodes,
             ProxyRequestForwarder proxies,
             ExtensionServerProxy extensions) {
-        long heap = Runtime.getRuntime().maxMemory();
-        return new ApiHandler(
-                engine,
-                request -> UserAuthenticationToken.current(),
-                nodeStreams,
-                proxies,
-                extensions,
-                metrics,
-                new FairShareLimiter(heap / REQUEST_BODY_HEAP_DIVISOR),
-                new FairShareLimiter(heap / RESPONSE_HEAP_DIVISOR));
+        return (target, exchange) -> {
+            switch (target) {
+                case ApiResponse.NodeStream stream -> nodes.connect(stream, exchange);
+                case ApiResponse.Proxy proxy -> proxies.forward(proxy, exchange);
+                case ApiResponse.ExtensionServer server -> extensions.forward(server, exchange);
+                default -> throw new IllegalArgumentException("cannot forward " + target);
+            }
+        };
     }
 
     @Bean
@@ -183,77 +156,7 @@ class WebConfiguration {
     }
 
     @Bean
-    RequestMetrics requestMetrics(PrometheusMeterRegistry meters) {
-        return new RequestMetrics(meters);
-    }
-
-    @Bean
-    RequestTimeoutEnforcer deadlines(GatewayProperties properties) {
-        return new RequestTimeoutEnforcer(properties.limits().requests());
-    }
-
-    @Bean
-    FilterRegistrationBean<RequestLifecycleFilter> entryFilter(
-            RequestTimeoutEnforcer deadlines,
-            InFlightRequestTracker running,
-            RequestMetrics metrics) {
-        var registration =
-                new FilterRegistrationBean<>(
-                        new RequestLifecycleFilter(deadlines, running, metrics, auditIds()));
-        registration.setOrder(ENTRY_ORDER);
-        return registration;
-    }
-
-    /** Connects the clients in this process, if there are any, to the filters and the API. */
-    @Bean
-    InitializingBean inProcessClients(
-            ObjectProvider<InProcessGateway> local,
-            FilterRegistrationBean<RequestLifecycleFilter> entryFilter,
-            FilterRegistrationBean<FilterChainProxy> securityFilter,
-            ApiHandler api,
-            WebUiSessions sessions,
-            EngineStarter engine) {
-        var loginCodes = new LoginCodeHandler(sessions);
-        HttpRequestHandler handler =
-                (request, response) ->
-                        (request.getRequestURI().equals(LoginCodeHandler.PATH) ? loginCodes : api)
-                                .handleRequest(request, response);
-        return () ->
-                local.ifAvailable(gateway ->
-                        gateway.connect(
-                                Objects.requireNonNull(entryFilter.getFilter()),
-                                Objects.requireNonNull(securityFilter.getFilter()),
-                                handler,
-                                engine));
-    }
-
-    /** Registers Swagger UI ahead of the security chain, so that it loads without a token. */
-    @Bean
-    FilterRegistrationBean<SwaggerUiFilter> swaggerUi() {
-        var registration = new FilterRegistrationBean<>(new SwaggerUiFilter());
-        registration.addUrlPatterns(SwaggerUiFilter.PATH + "/*");
-        registration.setOrder(ENTRY_ORDER + 1);
-        return registration;
-    }
-
-    /** Registers the web UI ahead of the security chain, so that it opens without a token. */
-    @Bean
-    FilterRegistrationBean<WebUiFilter> webUi(WebUiSessions sessions) {
-        var registration = new FilterRegistrationBean<>(new WebUiFilter(sessions));
-        registration.addUrlPatterns(WebUiFilter.PATH + "/*");
-        registration.setOrder(ENTRY_ORDER + 1);
-        return registration;
-    }
-
-    @Bean
     WebUiSessions webUiSessions() {
         return new WebUiSessions(Clock.systemUTC(), new SecureRandom());
-    }
-
-    /** Returns a fast, non-cryptographic generator: audit IDs must be unique but not secret. */
-    private static RandomGenerator auditIds() {
-        long seed = new SecureRandom().nextLong();
-        var counter = new java.util.concurrent.atomic.AtomicLong(seed);
-        return () -> new SplittableRandom(counter.incrementAndGet()).nextLong();
     }
 }

@@ -9,9 +9,6 @@ import dev.kaptan.testing.Polling;
 
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.AbstractConnector;
-import org.eclipse.jetty.server.Connector;
-import org.springframework.boot.jetty.JettyWebServer;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -98,7 +95,7 @@ final class TestGateway implements AutoCloseable {
             beans.registerBean(EngineConfiguration.EngineFactory.class, () -> engine::apply);
         });
         context = application.run(args.toArray(String[]::new));
-        port = ((WebServerApplicationContext) context).getWebServer().getPort();
+        port = context.getBean(HttpsServer.class).listener().port();
         var anonymous = TestPki.in(Files.createDirectory(folder.resolve("stranger")), "other-ca");
         var unused = anonymous.client("CN=nobody");
         untrustedTls = TlsContexts.client(unused.certificate(), unused.key(), pki.authorityFile());
@@ -119,21 +116,16 @@ final class TestGateway implements AutoCloseable {
 
     /** Applies to new connections only. */
     void setIdleTimeout(Duration timeout) {
-        for (var connector : connectors()) {
-            ((AbstractConnector) connector).setIdleTimeout(timeout.toMillis());
-        }
+        connector().setIdleTimeout(timeout.toMillis());
     }
 
     /** Closes all current client connections. */
     void dropConnections() {
-        for (var connector : connectors()) {
-            connector.getConnectedEndPoints().forEach(EndPoint::close);
-        }
+        connector().getConnectedEndPoints().forEach(EndPoint::close);
     }
 
-    private Connector[] connectors() {
-        var server = (JettyWebServer) ((WebServerApplicationContext) context).getWebServer();
-        return server.getServer().getConnectors();
+    private AbstractConnector connector() {
+        return bean(HttpsServer.class).listener().connector();
     }
 
     /**

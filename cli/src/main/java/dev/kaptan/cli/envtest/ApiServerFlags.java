@@ -3,9 +3,13 @@ package dev.kaptan.cli.envtest;
 import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
 import dev.kaptan.api.engine.admission.AdmissionConfig;
 import dev.kaptan.api.engine.admission.podsecurity.PodSecurityConfig;
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
+import dev.kaptan.api.engine.server.authentication.ClientCertificateVerifier;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.gateway.tls.SingleCertificateKeyManager;
+import dev.kaptan.gateway.tls.TlsContexts;
 import dev.kaptan.plugin.Plugins;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -31,9 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** The flags of kube-apiserver that the envtest server understands. */
 final class ApiServerFlags {
@@ -147,37 +148,26 @@ final class ApiServerFlags {
         }
     }
 
-    /** Returns the serving certificate, and trust in the client CA only. */
-    SSLContext tls() throws GeneralSecurityException, IOException {
-        var chain =
-                PemFiles.certificates(
+    /**
+     * Returns the serving certificate. As in upstream, the handshake accepts any client
+     * certificate.
+     */
+    SSLContext tls() {
+        var identity =
+                SingleCertificateKeyManager.load(
                         Objects.requireNonNullElse(
-                                certificate, certificates.resolve("apiserver.crt")));
-        var identity = emptyStore();
-        identity.setKeyEntry(
-                "apiserver",
-                PemFiles.privateKey(
-                        Objects.requireNonNullElse(key, certificates.resolve("apiserver.key"))),
-                new char[0],
-                chain.toArray(X509Certificate[]::new));
-        var keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(identity, new char[0]);
-        var authorities = emptyStore();
-        for (var authority :
-                clientCa == null ? List.<X509Certificate>of() : PemFiles.certificates(clientCa)) {
-            authorities.setCertificateEntry("ca-" + authorities.size(), authority);
-        }
-        var trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(authorities);
-        var context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
+                                certificate, certificates.resolve("apiserver.crt")),
+                        Objects.requireNonNullElse(key, certificates.resolve("apiserver.key")));
+        var authorities =
+                clientCa == null ? List.<X509Certificate>of() : PemFiles.certificates(clientCa);
+        return TlsContexts.server(() -> identity, () -> authorities);
     }
 
-    /** JKS stores a key without the slow key derivation of PKCS12. */
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        var store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        return store;
+    CertificateAuthenticator clientCertificates() {
+        return clientCa == null
+                ? CertificateAuthenticator.NONE
+                : new ClientCertificateVerifier(
+                        TlsContexts.trustManager(PemFiles.certificates(clientCa)),
+                        Clock.systemUTC());
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.simulation;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.connect.Credentials;

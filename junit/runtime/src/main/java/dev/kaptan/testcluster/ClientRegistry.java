@@ -1,17 +1,17 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.gateway.RequestInterceptor;
-import dev.kaptan.testcluster.http.RequestRouter;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Gives each client of a cluster a URL prefix by which it is recognized. Thread-safe. */
@@ -61,13 +61,15 @@ final class ClientRegistry {
         return prefix;
     }
 
-    /** Splits a path into its client and the rest, and routes them. */
-    RequestRouter.Destination route(
-            BiFunction<Caller, String, RequestRouter.Destination> cluster, String path) {
-        var prefixed = PREFIXED.matcher(path);
-        var caller = prefixed.matches() ? callers.get(prefixed.group(1)) : null;
-        return caller == null
-                ? cluster.apply(TEST, path)
-                : cluster.apply(caller, prefixed.group(2));
+    /** Returns a handler that finds each request's client in its path, and removes that prefix. */
+    RequestHandler router(Function<Caller, RequestHandler> cluster) {
+        return exchange -> {
+            var prefixed = PREFIXED.matcher(exchange.rawPath());
+            var caller = prefixed.matches() ? callers.get(prefixed.group(1)) : null;
+            if (caller != null) {
+                exchange.removePathPrefix(prefixed.end(1));
+            }
+            cluster.apply(caller == null ? TEST : caller).handle(exchange);
+        };
     }
 }

@@ -18,7 +18,6 @@ import dev.kaptan.scheduler.config.SchedulerConfig;
 import dev.kaptan.scheduler.process.SchedulerProcess;
 import dev.kaptan.scheduler.process.SchedulerSettings;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.inprocess.InProcessTransport;
 import dev.kaptan.testcluster.time.AdvanceableClock;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -78,13 +77,13 @@ final class ClusterComponents implements AutoCloseable {
      * synced.
      */
     ClusterComponents(
-            InProcessTransport transport,
+            Function<Caller, KubernetesClient> transport,
             int nodeCount,
             Set<String> disabled,
             PodScript script,
             AdvanceableClock clock) {
         Function<String, KubernetesClient> clients =
-                name -> transport.client(Caller.administrator(name, Caller.Role.COMPONENT));
+                name -> transport.apply(Caller.administrator(name, Caller.Role.COMPONENT));
         var meters = new CompositeMeterRegistry();
         var manager = clients.apply("kube-controller-manager");
         events = new EventRecorder(EventSink.over(manager), "kaptan", "", clock, meters);

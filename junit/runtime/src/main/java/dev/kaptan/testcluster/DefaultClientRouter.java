@@ -1,14 +1,15 @@
 package dev.kaptan.testcluster;
 
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.http.HttpListener;
-import dev.kaptan.testcluster.http.RequestRouter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.security.cert.X509Certificate;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,11 +18,11 @@ import java.util.List;
  * Their URL contains a generation, so that an operator that a test leaves running cannot reach the
  * cluster of the next class. Thread-safe.
  */
-final class DefaultClientRouter implements RequestRouter {
+final class DefaultClientRouter implements RequestHandler {
 
     static final Caller APPLICATION = Caller.administrator("application", Caller.Role.CLIENT);
 
-    private final List<RequestRouter> clusters = new ArrayList<>();
+    private final List<RequestHandler> clusters = new ArrayList<>();
     private @Nullable HttpListener listener;
     private long generation = 1;
 
@@ -37,20 +38,24 @@ final class DefaultClientRouter implements RequestRouter {
         return "/clusters/" + generation;
     }
 
-    synchronized Registration add(RequestRouter cluster) {
+    synchronized Registration add(RequestHandler cluster) {
         clusters.add(cluster);
         return () -> remove(cluster);
     }
 
-    private synchronized void remove(RequestRouter cluster) {
+    private synchronized void remove(RequestHandler cluster) {
         if (clusters.remove(cluster) && clusters.isEmpty()) {
             generation++;
         }
     }
 
     @Override
-    public synchronized Destination route(String path, @Nullable X509Certificate certificate) {
-        if (!path.startsWith(prefix() + "/")) {
+    public void handle(Exchange exchange) throws IOException {
+        route(exchange).handle(exchange);
+    }
+
+    private synchronized RequestHandler route(Exchange exchange) {
+        if (!exchange.rawPath().startsWith(prefix() + "/")) {
             throw rejection("its test class has ended. Create a new client for each class");
         }
         if (clusters.isEmpty()) {
@@ -62,7 +67,8 @@ final class DefaultClientRouter implements RequestRouter {
                     clusters.size()
                             + " test clusters are running in parallel. Use the injected client");
         }
-        return clusters.getFirst().route(path.substring(prefix().length()), certificate);
+        exchange.removePathPrefix(prefix().length());
+        return clusters.getFirst();
     }
 
     private static ApiException rejection(String why) {

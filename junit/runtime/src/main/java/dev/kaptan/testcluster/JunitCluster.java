@@ -1,5 +1,6 @@
 package dev.kaptan.testcluster;
 
+import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.junit.internal.ClusterBackend;
@@ -13,7 +14,6 @@ import dev.kaptan.junit.internal.RunSettings;
 import dev.kaptan.testcluster.explore.SupervisedRun;
 import dev.kaptan.testcluster.fault.FaultInjector;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.http.HttpListener;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.rbac.RbacRecorder;
 import dev.kaptan.testcluster.report.ClusterReport;
@@ -52,7 +52,7 @@ final class JunitCluster implements ClusterBackend {
         cluster.gateway.add(rbac);
         cluster.gateway.add(faults);
         cluster.store.startRecording();
-        listener.start((path, certificate) -> clients.route(cluster::route, path));
+        listener.start(clients.router(cluster::handler));
     }
 
     @Override
@@ -66,14 +66,12 @@ final class JunitCluster implements ClusterBackend {
 
     @Override
     public Registration receiveDefaultClients() {
-        return defaultClients.add(
-                (path, certificate) -> cluster.route(DefaultClientRouter.APPLICATION, path));
+        return defaultClients.add(cluster.handler(DefaultClientRouter.APPLICATION));
     }
 
     @Override
     public void apply(List<ManifestText> files, String namespace) {
-        new ManifestApplier(
-                        cluster.transport.client(Caller.administrator("kaptan", Caller.Role.SETUP)))
+        new ManifestApplier(cluster.client(Caller.administrator("kaptan", Caller.Role.SETUP)))
                 .apply(files, namespace);
     }
 

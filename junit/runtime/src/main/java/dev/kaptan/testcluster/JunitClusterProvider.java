@@ -1,10 +1,10 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.junit.internal.ClusterBackend;
 import dev.kaptan.junit.internal.ClusterProvider;
-import dev.kaptan.testcluster.http.HttpListener;
 
 import java.util.Set;
 

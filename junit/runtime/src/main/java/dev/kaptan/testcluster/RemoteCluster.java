@@ -1,6 +1,8 @@
 package dev.kaptan.testcluster;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.junit.internal.ClusterBackend;
@@ -11,11 +13,8 @@ import dev.kaptan.junit.internal.ManifestText;
 import dev.kaptan.junit.internal.OperatorRun;
 import dev.kaptan.junit.internal.Registration;
 import dev.kaptan.junit.internal.RunSettings;
-import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.http.HttpListener;
 import dev.kaptan.testcluster.http.RemoteServer;
-import dev.kaptan.testcluster.http.RequestRouter;
 import dev.kaptan.testcluster.manifest.ManifestApplier;
 import dev.kaptan.testcluster.report.ClusterReport;
 import dev.kaptan.testcluster.report.NamespaceContents;
@@ -38,7 +37,6 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
 /**
@@ -54,7 +52,6 @@ final class RemoteCluster implements ClusterBackend {
     private final DefaultClientRouter defaultClients;
     private final HttpListener listener;
     private final ClientRegistry clients = new ClientRegistry();
-    private final ExecutorService threads = BlockingIoThreads.perTask("kaptan-relay");
 
     RemoteCluster(String kubeconfig, DefaultClientRouter defaultClients) {
         this.defaultClients = defaultClients;
@@ -68,7 +65,7 @@ final class RemoteCluster implements ClusterBackend {
             throw new IllegalStateException("the cluster's kubeconfig cannot be used", e);
         }
         listener = HttpListener.onLoopback();
-        listener.start((path, certificate) -> clients.route(this::route, path));
+        listener.start(clients.router(this::relay));
     }
 
     private static KubernetesClient open(String kubeconfig) throws IOException {
@@ -80,10 +77,10 @@ final class RemoteCluster implements ClusterBackend {
         }
     }
 
-    private RequestRouter.Destination route(Caller caller, String path) {
+    private RequestHandler relay(Caller caller) {
         var user =
                 caller.user().equals(InMemoryApiServer.ADMINISTRATOR) ? null : caller.user().name();
-        return new RequestRouter.Remote(server, threads, user, path);
+        return exchange -> server.relay(exchange, user);
     }
 
     @Override
@@ -93,8 +90,7 @@ final class RemoteCluster implements ClusterBackend {
 
     @Override
     public Registration receiveDefaultClients() {
-        return defaultClients.add(
-                (path, certificate) -> route(DefaultClientRouter.APPLICATION, path));
+        return defaultClients.add(relay(DefaultClientRouter.APPLICATION));
     }
 
     @Override
@@ -220,7 +216,6 @@ final class RemoteCluster implements ClusterBackend {
     public void close() {
         try (admin) {
             listener.close();
-            threads.shutdownNow();
         }
     }
 }

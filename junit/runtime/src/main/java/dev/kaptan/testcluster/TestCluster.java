@@ -1,24 +1,29 @@
 package dev.kaptan.testcluster;
 
 import dev.kaptan.agent.simulated.SimulatedNodes;
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.server.HandlerChain;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
+import dev.kaptan.api.engine.server.inprocess.InProcessAdapter;
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.service.CpuQuota;
-import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 import dev.kaptan.testcluster.gateway.Caller;
 import dev.kaptan.testcluster.gateway.ClusterGateway;
-import dev.kaptan.testcluster.http.RequestRouter;
-import dev.kaptan.testcluster.inprocess.InProcessTransport;
+import dev.kaptan.testcluster.gateway.WatchRelay;
 import dev.kaptan.testcluster.node.ContainerRules;
 import dev.kaptan.testcluster.node.SimulatedKubeletApi;
 import dev.kaptan.testcluster.time.AdvanceableClock;
 import dev.kaptan.testcluster.timeline.RecordingStore;
 import dev.kaptan.testcluster.timeline.Timeline;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +33,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -51,12 +55,11 @@ public final class TestCluster implements AutoCloseable {
     final RoutedWebhookCaller webhooks = new RoutedWebhookCaller();
     final ContainerRules containerRules = new ContainerRules();
     final ClusterGateway gateway;
-    final InProcessTransport transport;
 
     private final InMemoryKeyValueStore memory;
     private final InMemoryApiServer server;
     private final SimulatedKubeletApi kubelets;
-    private final ExecutorService threads = BlockingIoThreads.perTask("api");
+    private final InProcessAdapter transport = new InProcessAdapter();
     private volatile @Nullable Supplier<ClusterComponents> componentFactory;
 
     /** Completes when the components have done their initial work; null until they are needed. */
@@ -80,7 +83,7 @@ public final class TestCluster implements AutoCloseable {
         server = new InMemoryApiServer(settings.apply(clock), store, webhooks);
         BootstrapObjectCache.fillFrom(memory);
         gateway = new ClusterGateway(server, store, timeline, this::prepareFor);
-        transport = new InProcessTransport(gateway);
+
         kubelets = new SimulatedKubeletApi(this::nodes, containerRules, clock);
         compactLater();
     }
@@ -104,7 +107,7 @@ public final class TestCluster implements AutoCloseable {
     public void enableComponents(int nodes, Set<String> disabled) {
         createDefaultServiceAccount("default");
         componentFactory =
-                () -> new ClusterComponents(transport, nodes, disabled, containerRules, clock);
+                () -> new ClusterComponents(this::client, nodes, disabled, containerRules, clock);
     }
 
     private void prepareFor(ApiRequest request) {
@@ -159,9 +162,25 @@ public final class TestCluster implements AutoCloseable {
         return components().nodes();
     }
 
-    /** Returns the route of a request to this cluster. */
-    public RequestRouter.Route route(Caller caller, String path) {
-        return new RequestRouter.Route(gateway, kubelets, threads, caller, path);
+    /** Returns the handler of a trusted caller's requests. */
+    public RequestHandler handler(Caller caller) {
+        return handler(server.as(caller.user()), caller);
+    }
+
+    /** Returns the handler for clients that present a certificate or a token. */
+    public RequestHandler handler(CertificateAuthenticator certificates, boolean anonymous) {
+        return handler(
+                server.authenticating(certificates, anonymous),
+                Caller.administrator("client", Caller.Role.SETUP));
+    }
+
+    private RequestHandler handler(HandlerChain.Entry entry, Caller caller) {
+        return entry.decoratedBy(gateway.decorator(caller)).forwardingTo(kubelets);
+    }
+
+    /** Opens an in-process client. It needs no closing once the cluster is closed. */
+    public KubernetesClient client(Caller caller) {
+        return KubernetesClientFactory.over(transport.serverOf(handler(caller)), caller.name());
     }
 
     /**
@@ -272,7 +291,7 @@ public final class TestCluster implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        threads.shutdownNow();
+        gateway.watches().matching(any -> true).forEach(WatchRelay::drop);
         try {
             if (hasComponents()) {
                 components().close();

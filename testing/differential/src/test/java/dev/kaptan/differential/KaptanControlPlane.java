@@ -1,10 +1,10 @@
 package dev.kaptan.differential;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryServerSettings;
+import dev.kaptan.api.engine.server.InMemoryServerSettings;
+import dev.kaptan.api.http.HttpListener;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.testcluster.TestCluster;
 import dev.kaptan.testcluster.gateway.Caller;
-import dev.kaptan.testcluster.http.HttpListener;
 
 /**
  * Kaptan's API server in this JVM, on a loopback port, with the same release and settings as {@link
@@ -21,7 +21,7 @@ public final class KaptanControlPlane implements AutoCloseable {
     /** Starts the API server without controllers. */
     public KaptanControlPlane() {
         var administrator = Caller.administrator("differential", Caller.Role.SETUP);
-        listener.start((path, certificate) -> cluster.route(administrator, path));
+        listener.start(cluster.handler(administrator));
     }
 
     public String url() {

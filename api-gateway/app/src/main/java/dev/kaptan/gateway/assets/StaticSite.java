@@ -1,15 +1,13 @@
 package dev.kaptan.gateway.assets;
 
+import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.RequestContext;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -41,23 +39,30 @@ public final class StaticSite {
         this.resources = resources;
     }
 
+    /** Returns whether a request is for this site's path or one below it. */
+    public boolean contains(Exchange exchange) {
+        var requested = exchange.context().info().path();
+        return requested.startsWith(path)
+                && (requested.length() == path.length() || requested.charAt(path.length()) == '/');
+    }
+
     /**
      * Serves GET and HEAD requests.
      *
      * @throws ApiException for other methods and for unknown files
      */
-    public void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        boolean head = request.getMethod().equals("HEAD");
-        if (!head && !request.getMethod().equals("GET")) {
+    public void serve(Exchange exchange) throws IOException {
+        boolean head = exchange.method().equals("HEAD");
+        if (!head && !exchange.method().equals("GET")) {
             throw ApiException.methodNotAllowed();
         }
-        String requested = RequestContext.of(request).info().path();
+        String requested = exchange.context().info().path();
         if (requested.equals(path)) {
-            response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
-            response.setHeader("Location", path + "/");
+            exchange.setStatus(HttpURLConnection.HTTP_MOVED_PERM);
+            exchange.setHeader("Location", path + "/");
             return;
         }
-        write(file(requested.substring(path.length() + 1)), request, response, head);
+        write(file(requested.substring(path.length() + 1)), exchange, head);
     }
 
     private StaticFile file(String name) {
@@ -75,33 +80,31 @@ public final class StaticSite {
         return file;
     }
 
-    private void write(
-            StaticFile file, HttpServletRequest request, HttpServletResponse response, boolean head)
-            throws IOException {
-        response.setHeader("Content-Security-Policy", contentSecurityPolicy);
-        response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
-        response.setHeader("X-Content-Type-Options", "nosniff");
-        response.setHeader("Referrer-Policy", "no-referrer");
-        response.setHeader("ETag", file.etag());
-        response.setHeader("Vary", "Accept-Encoding");
-        if (file.etag().equals(request.getHeader("If-None-Match"))) {
-            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+    private void write(StaticFile file, Exchange exchange, boolean head) throws IOException {
+        exchange.setHeader("Content-Security-Policy", contentSecurityPolicy);
+        exchange.setHeader("Cross-Origin-Opener-Policy", "same-origin");
+        exchange.setHeader("X-Content-Type-Options", "nosniff");
+        exchange.setHeader("Referrer-Policy", "no-referrer");
+        exchange.setHeader("ETag", file.etag());
+        exchange.setHeader("Vary", "Accept-Encoding");
+        if (file.etag().equals(exchange.header("If-None-Match"))) {
+            exchange.setStatus(HttpURLConnection.HTTP_NOT_MODIFIED);
             return;
         }
-        response.setContentType(file.contentType());
-        var accepted = request.getHeader("Accept-Encoding");
+        exchange.setContentType(file.contentType());
+        var accepted = exchange.header("Accept-Encoding");
         boolean compressed = accepted != null && accepted.contains("gzip");
         if (compressed) {
-            response.setHeader("Content-Encoding", "gzip");
-            response.setContentLength(file.compressed().length);
+            exchange.setHeader("Content-Encoding", "gzip");
+            exchange.setContentLength(file.compressed().length);
         }
         if (head) {
             return;
         }
         if (compressed) {
-            response.getOutputStream().write(file.compressed());
+            exchange.out().write(file.compressed());
         } else {
-            file.uncompressed().transferTo(response.getOutputStream());
+            file.uncompressed().transferTo(exchange.out());
         }
     }
 }

@@ -2,10 +2,10 @@ package dev.kaptan.gateway.audit;
 
 import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.server.exchange.AuditRecorder;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.gateway.audit.AuditPolicy.RequestAuditConfig;
-import dev.kaptan.gateway.http.AuditBodyRecorder;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
@@ -21,7 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /** The audit context of one request. It emits an event for each stage that the policy selects. */
-final class AuditedRequest implements AuditBodyRecorder {
+final class AuditedRequest implements AuditRecorder {
 
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -49,7 +49,8 @@ final class AuditedRequest implements AuditBodyRecorder {
         this.target = target(requestInfo.info());
     }
 
-    AuditAnnotations annotations() {
+    @Override
+    public AuditAnnotations annotations() {
         return annotations;
     }
 
@@ -57,7 +58,8 @@ final class AuditedRequest implements AuditBodyRecorder {
         write(AuditStage.REQUEST_RECEIVED, 0);
     }
 
-    void recordImpersonation(User user) {
+    @Override
+    public void recordImpersonation(User user) {
         impersonated = user.equals(requestInfo.user()) ? null : user;
     }
 
@@ -113,11 +115,13 @@ final class AuditedRequest implements AuditBodyRecorder {
         failure = status;
     }
 
-    void completed(int code) {
+    @Override
+    public void completed(int code) {
         write(AuditStage.RESPONSE_COMPLETE, code);
     }
 
-    void panicked() {
+    @Override
+    public void panicked() {
         write(AuditStage.PANIC, 500);
     }
 

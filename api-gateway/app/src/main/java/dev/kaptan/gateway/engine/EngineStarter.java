@@ -2,7 +2,6 @@ package dev.kaptan.gateway.engine;
 
 import dev.kaptan.api.engine.ApiServer;
 import dev.kaptan.api.engine.storage.StoreException;
-import dev.kaptan.gateway.server.GracefulShutdown;
 import dev.kaptan.helpers.time.Backoff;
 
 import org.slf4j.Logger;
@@ -18,8 +17,7 @@ import java.util.function.Supplier;
  * Starts the API engine in the background and retries while the store is unreachable, so that the
  * gateway and the store can start in any order.
  */
-public final class EngineStarter
-        implements Supplier<ApiServer>, GracefulShutdown.ShutdownTarget, AutoCloseable {
+public final class EngineStarter implements Supplier<ApiServer>, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(EngineStarter.class);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
@@ -109,13 +107,12 @@ public final class EngineStarter
      * Announces the shutdown to the engine. An engine that finishes starting later is closed at
      * once.
      */
-    @Override
     public synchronized void announceShutdown() {
         closed = true;
         current.announceShutdown();
     }
 
-    @Override
+    /** Ends all watches as if they had timed out. */
     public void endWatches() {
         current.endWatches();
     }

@@ -1,15 +1,10 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.LongRunningTracker;
-import dev.kaptan.gateway.http.RequestContext;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
+import dev.kaptan.api.http.JettyExchange;
+import dev.kaptan.service.httpclient.Http1Response;
 import dev.kaptan.service.proxy.TunnelConnection;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
-import org.eclipse.jetty.http.HttpVersion;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,21 +19,17 @@ final class ClientTunnel {
      * Sends 101 Switching Protocols with the headers that are already set, and starts the tunnel.
      */
     static void start(
-            HttpServletRequest request,
-            HttpServletResponse response,
+            Exchange exchange,
             BackendConnection node,
             InputStream in,
             LongRunningTracker longRunning)
             throws IOException {
-        var core = ServletContextRequest.getServletContextRequest(request);
-        if (core.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_1_1) {
-            throw ApiException.badRequest("only HTTP/1.1 connections can be upgraded");
-        }
-        var running = longRunning.begin(RequestContext.of(request).info());
-        response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
-        response.setHeader("Connection", "Upgrade");
+        var request = JettyExchange.http1Request(exchange);
+        var running = longRunning.begin(exchange.context().info());
+        exchange.setStatus(Http1Response.SWITCHING_PROTOCOLS);
+        exchange.setHeader("Connection", "Upgrade");
         TunnelConnection.begin(
-                core,
+                request,
                 new TunnelConnection.Backend() {
                     @Override
                     public InputStream in() {
@@ -56,6 +47,6 @@ final class ClientTunnel {
                         running.end();
                     }
                 });
-        response.flushBuffer();
+        exchange.out().flush();
     }
 }

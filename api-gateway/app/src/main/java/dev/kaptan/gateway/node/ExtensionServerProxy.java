@@ -1,13 +1,9 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.ExtensionServer;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.LongRunningTracker;
-import dev.kaptan.plugin.authentication.User;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,33 +13,27 @@ import java.util.Map;
 /**
  * Proxies requests to extension API servers, which trust the user identity that this server sends.
  */
-public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHandler {
+public final class ExtensionServerProxy {
 
     private final ExtensionTlsContextCache tls;
-    private final ProxyExchange exchange;
+    private final ProxyExchange proxy;
 
     public ExtensionServerProxy(ExtensionTlsContextCache tls, LongRunningTracker longRunning) {
         this.tls = tls;
-        this.exchange = new ProxyExchange(longRunning);
+        this.proxy = new ProxyExchange(longRunning);
     }
 
-    @Override
-    public void forward(
-            ExtensionServer server,
-            User user,
-            HttpServletRequest request,
-            HttpServletResponse response)
-            throws IOException {
-        var upgrade = ProxyExchange.upgrade(request);
+    public void forward(ExtensionServer server, Exchange exchange) throws IOException {
+        var upgrade = ProxyExchange.upgrade(exchange);
         var connection = open(server);
         try {
-            var query = request.getQueryString();
-            var path = request.getRequestURI();
+            var query = exchange.rawQuery();
+            var path = exchange.rawPath();
             connection.send(
-                    request.getMethod(),
+                    exchange.method(),
                     query == null ? path : path + "?" + query,
-                    headers(server, user, upgrade, request));
-            exchange.relay(connection, upgrade, null, request, response);
+                    headers(server, upgrade, exchange));
+            proxy.relay(connection, upgrade, null, exchange);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
@@ -64,17 +54,17 @@ public final class ExtensionServerProxy implements ApiHandler.ExtensionProxyHand
      * headers.
      */
     private static List<Map.Entry<String, String>> headers(
-            ExtensionServer server, User user, String upgrade, HttpServletRequest request) {
+            ExtensionServer server, String upgrade, Exchange exchange) {
         var headers = new ArrayList<Map.Entry<String, String>>();
         headers.add(Map.entry("Host", server.serverName()));
-        ProxyHeaders.ofRequest(request, upgrade, "", request.getRequestURI()).stream()
+        ProxyHeaders.ofRequest(exchange, upgrade, "", exchange.rawPath()).stream()
                 .filter(header -> !header.getKey().equalsIgnoreCase("Host"))
                 .filter(header -> !RemoteUserHeaders.isIdentityHeader(header.getKey()))
                 .forEach(headers::add);
-        if (RequestBodyForwarder.isChunked(request)) {
+        if (RequestBodyForwarder.isChunked(exchange)) {
             headers.add(Map.entry("Transfer-Encoding", "chunked"));
         }
-        headers.addAll(RemoteUserHeaders.headers(user));
+        headers.addAll(RemoteUserHeaders.headers(exchange.user()));
         return headers;
     }
 }

@@ -2,24 +2,23 @@ package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
+import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
+import dev.kaptan.api.engine.server.exchange.WebSocketWriter;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.LongRunningTracker;
-import dev.kaptan.gateway.http.RequestContext;
-import dev.kaptan.gateway.http.WebSocketProtocols;
-import dev.kaptan.service.http.ClientDisconnectDetector;
 import dev.kaptan.service.httpclient.Http1Response;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.net.ssl.SSLContext;
 
@@ -27,7 +26,13 @@ import javax.net.ssl.SSLContext;
  * Proxies the kubelet's streaming API: logs over HTTP, and all other streams over the protocol that
  * the client and node negotiate.
  */
-public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
+public final class NodeStreamConnector {
+
+    private static final int MESSAGE_BYTES = 16 * 1024;
+    private static final String BASE64 = "base64.binary.k8s.io";
+
+    /** Upstream's subprotocols for logs. Clients that offer none get binary messages. */
+    private static final List<String> LOG_PROTOCOLS = List.of("binary.k8s.io", BASE64);
 
     private final @Nullable SSLContext tls;
     private final LongRunningTracker longRunning;
@@ -38,71 +43,73 @@ public final class NodeStreamConnector implements ApiHandler.NodeStreamHandler {
         this.longRunning = longRunning;
     }
 
-    @Override
-    public void connect(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
+    public void connect(NodeStream stream, Exchange exchange) throws IOException {
         if (stream.upgrade()) {
-            tunnel(stream, request, response);
-        } else if (WebSocketProtocols.isUpgradeRequest(request)) {
-            copyToWebSocket(stream, request, response);
+            tunnel(stream, exchange);
+        } else if (WebSocketProtocols.isUpgradeRequest(exchange)) {
+            copyToWebSocket(stream, exchange);
         } else {
-            copy(stream, request, response);
+            copy(stream, exchange);
         }
     }
 
-    private void copyToWebSocket(
-            NodeStream stream, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
+    private void copyToWebSocket(NodeStream stream, Exchange exchange) throws IOException {
         var node = open(stream);
         try {
             var reply =
                     requireStatus(sendRequest(node, stream, Map.of("Connection", "close")), 200);
-            var running = longRunning.begin(RequestContext.of(request).info());
-            var ended = new AtomicBoolean();
-            Runnable end =
+            var running = longRunning.begin(exchange.context().info());
+            var protocol =
+                    WebSocketProtocols.offered(exchange).stream()
+                            .filter(LOG_PROTOCOLS::contains)
+                            .findFirst()
+                            .orElse(null);
+            exchange.upgradeToWebSocket(
+                    protocol,
+                    client -> sendLog(reply.body(), BASE64.equals(protocol), client),
                     () -> {
                         node.close();
-                        if (!ended.getAndSet(true)) {
-                            running.end();
-                        }
-                    };
-            try {
-                WebSocketLogStream.upgrade(reply.body(), request, response, end);
-            } catch (IOException | RuntimeException e) {
-                end.run();
-                throw e;
-            }
+                        running.end();
+                    });
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;
         }
     }
 
-    private void copy(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
+    /** Sends a log as binary or base64 text messages, which may split lines anywhere. */
+    private static void sendLog(InputStream log, boolean base64, WebSocketWriter.Messages client)
             throws IOException {
-        var running = longRunning.begin(RequestContext.of(request).info());
+        var buffer = new byte[MESSAGE_BYTES];
+        for (int read = log.read(buffer); read >= 0; read = log.read(buffer)) {
+            var part = ByteBuffer.wrap(buffer, 0, read);
+            client.send(base64 ? Base64.getEncoder().encode(part) : part, base64);
+        }
+    }
+
+    private void copy(NodeStream stream, Exchange exchange) throws IOException {
+        var running = longRunning.begin(exchange.context().info());
         try (var node = open(stream);
-                var disconnectDetector = ClientDisconnectDetector.of(request, node::close)) {
+                var disconnectDetector = exchange.onDisconnect(node::close)) {
             var reply =
                     requireStatus(sendRequest(node, stream, Map.of("Connection", "close")), 200);
-            response.setContentType(
+            exchange.setContentType(
                     Objects.requireNonNullElse(reply.header("Content-Type"), "text/plain"));
-            ResponseBodyCopier.copy(reply.body(), response);
+            ResponseBodyCopier.copy(reply.body(), exchange);
         } finally {
             running.end();
         }
     }
 
-    private void tunnel(NodeStream stream, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        var upgrade = StreamUpgrade.of(request);
-        var requested = withHangUp(stream, RequestContext.of(request).query());
+    private void tunnel(NodeStream stream, Exchange exchange) throws IOException {
+        var upgrade = StreamUpgrade.of(exchange);
+        var requested = withHangUp(stream, exchange.context().query());
         var node = open(requested);
         try {
-            var in = RateLimitedInputStream.of(node.in(), RequestContext.of(request).query());
+            var in = RateLimitedInputStream.of(node.in(), exchange.context().query());
             upgrade.copyResponseHeaders(
-                    requireStatus(sendRequest(node, requested, upgrade.headers()), 101), response);
-            ClientTunnel.start(request, response, node, in, longRunning);
+                    requireStatus(sendRequest(node, requested, upgrade.headers()), 101), exchange);
+            ClientTunnel.start(exchange, node, in, longRunning);
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;

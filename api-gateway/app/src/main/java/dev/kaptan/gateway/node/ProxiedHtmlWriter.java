@@ -1,8 +1,7 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.service.httpclient.Http1Response;
-
-import jakarta.servlet.http.HttpServletResponse;
 
 import java.io.IOException;
 import java.io.PushbackInputStream;
@@ -38,9 +37,9 @@ final class ProxiedHtmlWriter {
     }
 
     /** Sends the headers that are already set, then each chunk of the page as it arrives. */
-    static void copy(Http1Response reply, ProxyUrlRewriter links, HttpServletResponse response)
+    static void copy(Http1Response reply, ProxyUrlRewriter links, Exchange exchange)
             throws IOException {
-        response.flushBuffer();
+        exchange.out().flush();
         var body = new PushbackInputStream(reply.body());
         int first = body.read();
         if (first < 0) {
@@ -49,7 +48,7 @@ final class ProxiedHtmlWriter {
         body.unread(first);
         boolean compressed = value(reply, "Content-Encoding").equals("gzip");
         try (var page = compressed ? new GZIPInputStream(body) : body) {
-            new HtmlLinkRewriter(page, response.getOutputStream(), links::rewrite).copy();
+            new HtmlLinkRewriter(page, exchange.out(), links::rewrite).copy();
         }
     }
 

@@ -1,19 +1,16 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.LongRunningTracker;
-import dev.kaptan.gateway.http.RequestContext;
-import dev.kaptan.service.http.ClientDisconnectDetector;
 import dev.kaptan.service.httpclient.Http1Response;
 import dev.kaptan.service.proxy.HopByHopHeaders;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Relays the request body and the response, once the request headers have been sent to a backend.
@@ -22,9 +19,9 @@ import java.util.Locale;
 record ProxyExchange(LongRunningTracker longRunning) {
 
     /** Returns the protocol that the client wants to upgrade to, or an empty string. */
-    static String upgrade(HttpServletRequest request) {
-        var connection = request.getHeader("Connection");
-        var upgrade = request.getHeader("Upgrade");
+    static String upgrade(Exchange exchange) {
+        var connection = exchange.header("Connection");
+        var upgrade = exchange.header("Upgrade");
         return connection != null
                         && upgrade != null
                         && connection.toLowerCase(Locale.ROOT).contains("upgrade")
@@ -41,74 +38,67 @@ record ProxyExchange(LongRunningTracker longRunning) {
             BackendConnection node,
             String upgrade,
             @Nullable ProxyUrlRewriter links,
-            HttpServletRequest request,
-            HttpServletResponse response)
+            Exchange exchange)
             throws IOException {
         if (upgrade.isEmpty()) {
-            exchange(node, links, request, response);
+            exchange(node, links, exchange);
         } else {
-            tunnel(node, links, request, response);
+            tunnel(node, links, exchange);
         }
     }
 
     private void exchange(
-            BackendConnection node,
-            @Nullable ProxyUrlRewriter links,
-            HttpServletRequest request,
-            HttpServletResponse response)
+            BackendConnection node, @Nullable ProxyUrlRewriter links, Exchange exchange)
             throws IOException {
-        var running = longRunning.begin(RequestContext.of(request).info());
-        try (var body = RequestBodyForwarder.start(request, node);
-                var disconnectDetector = ClientDisconnectDetector.of(request, node::close)) {
+        var running = longRunning.begin(exchange.context().info());
+        try (var body = RequestBodyForwarder.start(exchange, node);
+                var disconnectDetector = exchange.onDisconnect(node::close)) {
             Http1Response reply;
             try {
-                reply = node.readResponse(request.getMethod(), true);
+                reply = node.readResponse(exchange.method(), true);
             } catch (IOException e) {
                 throw ApiException.serviceUnavailable(
                         "error trying to reach service: " + e.getMessage());
             }
-            write(reply, links, response);
+            write(reply, links, exchange);
         } finally {
             running.end();
         }
     }
 
     private static void write(
-            Http1Response reply, @Nullable ProxyUrlRewriter links, HttpServletResponse response)
+            Http1Response reply, @Nullable ProxyUrlRewriter links, Exchange exchange)
             throws IOException {
-        response.setStatus(reply.code());
+        exchange.setStatus(reply.code());
         boolean page = links != null && ProxiedHtmlWriter.isRewritable(reply);
         for (var header : HopByHopHeaders.without(reply.headers())) {
             String name = header.getKey();
             if (links != null && name.equalsIgnoreCase("Location")) {
-                response.addHeader(name, links.rewrite(header.getValue()));
+                exchange.addHeader(name, links.rewrite(header.getValue()));
             } else if (!page || ProxiedHtmlWriter.keepsHeader(name)) {
-                response.addHeader(name, header.getValue());
+                exchange.addHeader(name, header.getValue());
             }
         }
         if (links != null && page) {
-            ProxiedHtmlWriter.copy(reply, links, response);
+            ProxiedHtmlWriter.copy(reply, links, exchange);
         } else {
-            ResponseBodyCopier.copy(reply.body(), response);
+            ResponseBodyCopier.copy(reply.body(), exchange);
         }
     }
 
-    private void tunnel(
-            BackendConnection node,
-            @Nullable ProxyUrlRewriter links,
-            HttpServletRequest request,
-            HttpServletResponse response)
+    private void tunnel(BackendConnection node, @Nullable ProxyUrlRewriter links, Exchange exchange)
             throws IOException {
-        var reply = node.readResponse(request.getMethod(), false);
+        var reply = node.readResponse(exchange.method(), false);
         if (reply.code() != Http1Response.SWITCHING_PROTOCOLS) {
             try (node) {
-                write(reply, links, response);
+                write(reply, links, exchange);
             }
             return;
         }
         HopByHopHeaders.without(reply.headers())
-                .forEach(header -> response.setHeader(header.getKey(), header.getValue()));
-        response.setHeader("Upgrade", reply.header("Upgrade"));
-        ClientTunnel.start(request, response, node, node.in(), longRunning);
+                .forEach(header -> exchange.setHeader(header.getKey(), header.getValue()));
+        exchange.setHeader(
+                "Upgrade", Objects.requireNonNullElse(reply.header("Upgrade"), upgrade(exchange)));
+        ClientTunnel.start(exchange, node, node.in(), longRunning);
     }
 }

@@ -1,12 +1,10 @@
 package dev.kaptan.gateway.node;
 
-import dev.kaptan.gateway.http.WebSocketProtocols;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
 import dev.kaptan.service.proxy.HopByHopHeaders;
 
-import jakarta.servlet.http.HttpServletRequest;
-
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,41 +32,39 @@ final class ProxyHeaders {
      * @param path the path that the backend sees
      */
     static List<Map.Entry<String, String>> ofRequest(
-            HttpServletRequest request, String upgrade, String prefix, String path) {
+            Exchange exchange, String upgrade, String prefix, String path) {
         var headers = new ArrayList<Map.Entry<String, String>>();
-        var ofConnection =
-                HopByHopHeaders.of(Collections.list(request.getHeaders("Connection")).stream());
-        for (var name : Collections.list(request.getHeaderNames())) {
+        var ofConnection = HopByHopHeaders.of(exchange.headers("Connection").stream());
+        for (var name : exchange.headerNames()) {
             var lower = name.toLowerCase(Locale.ROOT);
             if (!ofConnection.contains(lower)
                     && !CREDENTIALS.contains(lower)
                     && !lower.startsWith(IMPERSONATION)
                     && !lower.startsWith("x-forwarded-")) {
-                Collections.list(request.getHeaders(name))
-                        .forEach(value -> headers.add(Map.entry(name, value)));
+                exchange.headers(name).forEach(value -> headers.add(Map.entry(name, value)));
             }
         }
-        if (request.getHeader("Host") == null) {
-            headers.add(Map.entry("Host", request.getServerName()));
+        if (exchange.header("Host") == null) {
+            headers.add(Map.entry("Host", "localhost"));
         }
         if (upgrade.isEmpty()) {
             headers.add(Map.entry("Connection", "close"));
         } else {
             headers.add(Map.entry("Connection", "Upgrade"));
             headers.add(Map.entry("Upgrade", upgrade));
-            var protocols = WebSocketProtocols.offered(request);
+            var protocols = WebSocketProtocols.offered(exchange);
             if (!protocols.isEmpty()) {
                 headers.add(Map.entry("Sec-WebSocket-Protocol", String.join(", ", protocols)));
             }
         }
-        headers.add(Map.entry("X-Forwarded-For", forwardedFor(request)));
+        headers.add(Map.entry("X-Forwarded-For", forwardedFor(exchange)));
         headers.add(Map.entry("X-Forwarded-Uri", prefix + path));
         return headers;
     }
 
-    private static String forwardedFor(HttpServletRequest request) {
-        var before = Collections.list(request.getHeaders("X-Forwarded-For"));
+    private static String forwardedFor(Exchange exchange) {
+        var before = exchange.headers("X-Forwarded-For");
         return String.join(
-                ", ", Stream.concat(before.stream(), Stream.of(request.getRemoteAddr())).toList());
+                ", ", Stream.concat(before.stream(), Stream.of(exchange.remoteAddress())).toList());
     }
 }

@@ -1,16 +1,14 @@
 package dev.kaptan.gateway.node;
 
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.Proxy;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.ApiHandler;
-import dev.kaptan.gateway.http.LongRunningTracker;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +17,7 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /** Proxies requests to Pods, Services and nodes, like upstream's UpgradeAwareHandler. */
-public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
+public final class ProxyRequestForwarder {
 
     /** Clients would repeat a redirected request with any other method as a GET. */
     private static final Set<String> REDIRECTED = Set.of("GET", "HEAD");
@@ -27,7 +25,7 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
     private final LocalEndpoints local;
     private final @Nullable SSLContext nodes;
     private final SSLContext others;
-    private final ProxyExchange exchange;
+    private final ProxyExchange proxy;
 
     /**
      * Creates a forwarder.
@@ -43,20 +41,18 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
         this.local = local;
         this.nodes = nodes;
         this.others = others;
-        this.exchange = new ProxyExchange(longRunning);
+        this.proxy = new ProxyExchange(longRunning);
     }
 
-    @Override
-    public void forward(Proxy target, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        var upgrade = ProxyExchange.upgrade(request);
+    public void forward(Proxy target, Exchange exchange) throws IOException {
+        var upgrade = ProxyExchange.upgrade(exchange);
         if (target.path().isEmpty()
                 && upgrade.isEmpty()
-                && REDIRECTED.contains(request.getMethod())) {
-            redirectToRoot(request, response);
+                && REDIRECTED.contains(exchange.method())) {
+            redirectToRoot(exchange);
             return;
         }
-        if (upgrade.isEmpty() && forwardInProcess(target, request, response)) {
+        if (upgrade.isEmpty() && forwardInProcess(target, exchange)) {
             return;
         }
         var node = open(target);
@@ -67,9 +63,9 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
                             Set.of(
                                     target.host() + ":" + target.port(),
                                     target.host(),
-                                    Objects.requireNonNullElse(request.getHeader("Host"), "-")));
-            send(node, target, upgrade, links, request);
-            exchange.relay(node, upgrade, links, request, response);
+                                    Objects.requireNonNullElse(exchange.header("Host"), "-")));
+            send(node, target, upgrade, links, exchange);
+            proxy.relay(node, upgrade, links, exchange);
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;
@@ -80,30 +76,28 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
      * Redirects to the path with a trailing slash, which relative links need
      * (kubernetes/kubernetes#4958).
      */
-    private static void redirectToRoot(HttpServletRequest request, HttpServletResponse response) {
-        var query = request.getQueryString();
-        response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
-        response.setHeader(
-                "Location", request.getRequestURI() + "/" + (query == null ? "" : "?" + query));
+    private static void redirectToRoot(Exchange exchange) {
+        var query = exchange.rawQuery();
+        exchange.setStatus(HttpURLConnection.HTTP_MOVED_PERM);
+        exchange.setHeader(
+                "Location", exchange.rawPath() + "/" + (query == null ? "" : "?" + query));
     }
 
-    private boolean forwardInProcess(
-            Proxy target, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        var query = request.getQueryString();
+    private boolean forwardInProcess(Proxy target, Exchange exchange) throws IOException {
+        var query = exchange.rawQuery();
         var result =
                 target.nodeName() == null
                         ? null
                         : local.callNode(
                                 target.nodeName(),
-                                request.getMethod(),
+                                exchange.method(),
                                 target.path() + (query == null ? "" : "?" + query));
         if (result == null) {
             return false;
         }
-        response.setStatus(result.code());
-        response.setContentType(result.contentType());
-        response.getOutputStream().write(result.body());
+        exchange.setStatus(result.code());
+        exchange.setContentType(result.contentType());
+        exchange.out().write(result.body());
         return true;
     }
 
@@ -135,15 +129,15 @@ public final class ProxyRequestForwarder implements ApiHandler.ProxyHandler {
             Proxy target,
             String upgrade,
             ProxyUrlRewriter links,
-            HttpServletRequest request)
+            Exchange exchange)
             throws IOException {
         var path = target.path().isEmpty() ? "/" : target.path();
         var headers =
-                new ArrayList<>(ProxyHeaders.ofRequest(request, upgrade, links.prefix(), path));
-        if (RequestBodyForwarder.isChunked(request)) {
+                new ArrayList<>(ProxyHeaders.ofRequest(exchange, upgrade, links.prefix(), path));
+        if (RequestBodyForwarder.isChunked(exchange)) {
             headers.add(Map.entry("Transfer-Encoding", "chunked"));
         }
-        var query = request.getQueryString();
-        node.send(request.getMethod(), query == null ? path : path + "?" + query, headers);
+        var query = exchange.rawQuery();
+        node.send(exchange.method(), query == null ? path : path + "?" + query, headers);
     }
 }

@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.node;
 
-import jakarta.servlet.http.HttpServletRequest;
+import dev.kaptan.api.engine.server.exchange.Exchange;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,16 +28,16 @@ final class RequestBodyForwarder implements AutoCloseable {
     }
 
     /** Returns whether the request body has no known length and must be sent chunked. */
-    static boolean isChunked(HttpServletRequest request) {
-        return request.getHeader("Content-Length") == null
-                && request.getHeader("Transfer-Encoding") != null;
+    static boolean isChunked(Exchange exchange) {
+        return exchange.header("Content-Length") == null
+                && exchange.header("Transfer-Encoding") != null;
     }
 
-    static RequestBodyForwarder start(HttpServletRequest request, BackendConnection node)
+    static RequestBodyForwarder start(Exchange exchange, BackendConnection node)
             throws IOException {
-        var in = request.getInputStream();
+        var in = exchange.in();
         var out = node.out();
-        boolean chunked = isChunked(request);
+        boolean chunked = isChunked(exchange);
         var copying =
                 Thread.ofVirtual()
                         .name("proxy-body")

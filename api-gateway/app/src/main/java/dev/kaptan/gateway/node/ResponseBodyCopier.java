@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.node;
 
-import jakarta.servlet.http.HttpServletResponse;
+import dev.kaptan.api.engine.server.exchange.Exchange;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,9 +12,9 @@ final class ResponseBodyCopier {
     private ResponseBodyCopier() {}
 
     /** Sends the headers that are already set, then each chunk of the body as it arrives. */
-    static void copy(InputStream body, HttpServletResponse response) throws IOException {
-        response.flushBuffer();
-        var out = response.getOutputStream();
+    static void copy(InputStream body, Exchange exchange) throws IOException {
+        exchange.out().flush();
+        var out = exchange.out();
         var buffer = new byte[BUFFER_BYTES];
         for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
             out.write(buffer, 0, read);

@@ -1,11 +1,9 @@
 package dev.kaptan.gateway.node;
 
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.WebSocketProtocols;
 import dev.kaptan.service.httpclient.Http1Response;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,12 +35,12 @@ record StreamUpgrade(
      *
      * @throws ApiException if it requests neither WebSocket nor SPDY
      */
-    static StreamUpgrade of(HttpServletRequest request) {
-        if (WebSocketProtocols.isUpgradeRequest(request)) {
-            return webSocket(request);
+    static StreamUpgrade of(Exchange exchange) {
+        if (WebSocketProtocols.isUpgradeRequest(exchange)) {
+            return webSocket(exchange);
         }
-        if (ProxyExchange.upgrade(request).toUpperCase(Locale.ROOT).contains(SPDY)) {
-            var offered = Collections.list(request.getHeaders(SPDY_PROTOCOLS));
+        if (ProxyExchange.upgrade(exchange).toUpperCase(Locale.ROOT).contains(SPDY)) {
+            var offered = exchange.headers(SPDY_PROTOCOLS);
             return new StreamUpgrade(
                     SPDY,
                     offered.isEmpty()
@@ -53,11 +51,11 @@ record StreamUpgrade(
         throw ApiException.badRequest("Upgrade request required");
     }
 
-    private static StreamUpgrade webSocket(HttpServletRequest request) {
+    private static StreamUpgrade webSocket(Exchange exchange) {
         var headers = new LinkedHashMap<String, String>();
         headers.put("Sec-WebSocket-Version", "13");
-        headers.put("Sec-WebSocket-Key", request.getHeader("Sec-WebSocket-Key"));
-        var protocols = WebSocketProtocols.offered(request);
+        headers.put("Sec-WebSocket-Key", exchange.headers("Sec-WebSocket-Key").getFirst());
+        var protocols = WebSocketProtocols.offered(exchange);
         if (!protocols.isEmpty()) {
             headers.put("Sec-WebSocket-Protocol", String.join(", ", protocols));
         }
@@ -75,7 +73,7 @@ record StreamUpgrade(
     }
 
     /** Copies the node's negotiated headers to the client's response. */
-    void copyResponseHeaders(Http1Response node, HttpServletResponse client) {
+    void copyResponseHeaders(Http1Response node, Exchange client) {
         for (var name : responseHeaderNames) {
             var value = node.header(name);
             if (value != null) {

@@ -60,7 +60,7 @@ public record AnonymousAccess(boolean enabled, Set<String> paths) {
         return new AnonymousAccess(enabled.asBoolean(false), paths);
     }
 
-    boolean allows(String path) {
+    public boolean allows(String path) {
         return enabled && (paths.isEmpty() || paths.contains(path));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.security;
 
+import dev.kaptan.api.engine.server.exchange.AuthenticatedUser;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 
@@ -28,9 +29,9 @@ record BearerTokenAuthenticationProvider(TokenAuthenticator authenticator)
             var identity = authenticator.authenticate(token, List.of());
             return identity == null
                     ? null
-                    : new UserAuthenticationToken(identity.user().authenticated(), null);
+                    : new UserAuthenticationToken(AuthenticatedUser.of(identity.user()));
         } catch (InvalidTokenException e) {
-            throw new RejectedCredentialsException("bearer token: " + e.getMessage());
+            throw new RejectedCredentialsException(String.valueOf(e.getMessage()));
         }
     }
 }

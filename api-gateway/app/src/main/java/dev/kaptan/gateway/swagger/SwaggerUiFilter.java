@@ -1,14 +1,10 @@
 package dev.kaptan.gateway.swagger;
 
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.gateway.assets.StaticSite;
 import dev.kaptan.gateway.assets.WebJars;
-
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +15,7 @@ import java.io.IOException;
  * OpenAPI v3 documents below {@value #PATH}. The UI fetches documents and objects with the token of
  * the web UI's session in the same tab, or one that its user enters.
  */
-public final class SwaggerUiFilter implements Filter {
+public final class SwaggerUiFilter implements RequestFilter {
 
     public static final String PATH = "/swagger-ui";
 
@@ -52,8 +48,11 @@ public final class SwaggerUiFilter implements Filter {
     }
 
     @Override
-    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
-            throws IOException {
-        site.serve((HttpServletRequest) request, (HttpServletResponse) response);
+    public void filter(Exchange exchange, RequestHandler next) throws IOException {
+        if (site.contains(exchange)) {
+            site.serve(exchange);
+        } else {
+            next.handle(exchange);
+        }
     }
 }

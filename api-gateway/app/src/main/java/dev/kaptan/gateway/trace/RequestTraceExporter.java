@@ -1,17 +1,14 @@
 package dev.kaptan.gateway.trace;
 
-import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.api.engine.server.RequestFilter;
 import dev.kaptan.service.trace.OtlpTraceEndpoint;
 
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
 import io.micrometer.tracing.otel.bridge.OtelTracer;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 
-import jakarta.servlet.Filter;
-
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Exports request traces to a collector. */
 public final class RequestTraceExporter implements AutoCloseable {
@@ -31,16 +28,12 @@ public final class RequestTraceExporter implements AutoCloseable {
                         .getOpenTelemetrySdk();
     }
 
-    /**
-     * Returns the tracing filter, which must run after authentication.
-     *
-     * @param users returns the user of the current thread's request
-     */
-    public Filter filter(Supplier<User> users, InstantSource clock) {
+    /** Returns the tracing step of the handler chain. */
+    public RequestFilter filter(InstantSource clock) {
         var tracer =
                 new OtelTracer(
                         sdk.getTracer("dev.kaptan"), new OtelCurrentTraceContext(), event -> {});
-        return new RequestTracingFilter(tracer, users, clock);
+        return new RequestTracingFilter(tracer, clock);
     }
 
     /** Flushes the remaining spans for at most two seconds. */

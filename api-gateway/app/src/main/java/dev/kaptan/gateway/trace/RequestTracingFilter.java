@@ -1,8 +1,10 @@
 package dev.kaptan.gateway.trace;
 
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
@@ -11,18 +13,10 @@ import io.micrometer.tracing.Span;
 import io.micrometer.tracing.TraceContext;
 import io.micrometer.tracing.Tracer;
 
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.access.AccessDeniedException;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
@@ -35,7 +29,7 @@ import java.util.regex.Pattern;
  * Pod starts that Pod's trace. Span names and the rule for trusting a {@code traceparent} match
  * upstream's.
  */
-final class RequestTracingFilter implements Filter {
+final class RequestTracingFilter implements RequestFilter {
 
     private static final Set<String> TRUSTED = Set.of(User.MASTERS_GROUP, "system:monitoring");
 
@@ -44,78 +38,40 @@ final class RequestTracingFilter implements Filter {
             Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?");
 
     private final Tracer tracer;
-    private final Supplier<User> users;
+
     private final InstantSource clock;
 
-    RequestTracingFilter(Tracer tracer, Supplier<User> users, InstantSource clock) {
+    RequestTracingFilter(Tracer tracer, InstantSource clock) {
         this.tracer = tracer;
-        this.users = users;
+
         this.clock = clock;
     }
 
     private record CompletedRequest(
-            HttpServletRequest request,
-            String auditId,
-            int code,
-            Instant start,
-            Instant end,
-            StoreCallRecorder work) {}
+            Exchange request, int code, Instant start, Instant end, StoreCallRecorder work) {}
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
-            throws IOException, ServletException {
-        var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) reply;
+    public void filter(Exchange exchange, RequestHandler next) throws IOException {
         var work = new StoreCallRecorder(clock);
         Instant start = clock.instant();
-        Throwable thrown = work.during(() -> invokeChain(chain, request, response));
-        String auditId = response.getHeader("Audit-Id");
-        write(
-                new CompletedRequest(
-                        request,
-                        auditId == null ? "" : auditId,
-                        code(thrown, response),
-                        start,
-                        clock.instant(),
-                        work));
-        switch (thrown) {
-            case null -> {}
-            case IOException e -> throw e;
-            case ServletException e -> throw e;
-            case RuntimeException e -> throw e;
-            case Error e -> throw e;
-            default -> throw new ServletException(thrown);
-        }
-    }
-
-    /**
-     * Runs the chain and returns what it throws, because {@code ScopedValue} can propagate only one
-     * exception type.
-     */
-    private static @Nullable Throwable invokeChain(
-            FilterChain chain, HttpServletRequest request, HttpServletResponse response) {
+        int code = HttpURLConnection.HTTP_INTERNAL_ERROR;
         try {
-            chain.doFilter(request, response);
-            return null;
-        } catch (IOException | ServletException | RuntimeException | Error e) {
-            return e;
+            work.during(() -> {
+                next.handle(exchange);
+                return true;
+            });
+            code = exchange.status();
+        } catch (ApiException e) {
+            code = e.code();
+            throw e;
+        } finally {
+            write(new CompletedRequest(exchange, code, start, clock.instant(), work));
         }
-    }
-
-    /** Returns the HTTP status. After an exception, it is the one that outer filters will send. */
-    private static int code(@Nullable Throwable thrown, HttpServletResponse response) {
-        return switch (thrown) {
-            case null -> response.getStatus();
-            case ServletException e when e.getCause() != null -> code(e.getCause(), response);
-            case ApiException e -> e.code();
-            case AccessDeniedException _ -> HttpServletResponse.SC_FORBIDDEN;
-            default -> HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
-        };
     }
 
     private void write(CompletedRequest completed) {
-        TraceContext sent = parseTraceparent(completed.request().getHeader("traceparent"));
-        boolean trusted = users.get().groups().stream().anyMatch(TRUSTED::contains);
+        TraceContext sent = parseTraceparent(completed.request().header("traceparent"));
+        boolean trusted = completed.request().user().groups().stream().anyMatch(TRUSTED::contains);
         String pod = createdPodTraceId(completed);
         if (sent != null && trusted) {
             TraceContext own = write(completed, span(completed).setParent(sent)::start);
@@ -151,19 +107,17 @@ final class RequestTracingFilter implements Filter {
 
     private Span.Builder span(CompletedRequest completed) {
         var request = completed.request();
-        String agent = request.getHeader("User-Agent");
+        String agent = request.header("User-Agent");
         return at(
                         tracer.spanBuilder(),
-                        name(request.getMethod(), RequestContext.of(request).info()),
+                        name(request.method(), request.context().info()),
                         completed.start())
                 .kind(Span.Kind.SERVER)
-                .tag("http.request.method", request.getMethod())
+                .tag("http.request.method", request.method())
                 .tag("http.response.status_code", completed.code())
-                .tag(
-                        "http.target",
-                        request.getRequestURI()) // the query may contain commands and tokens
+                .tag("http.target", request.rawPath()) // the query may contain commands and tokens
                 .tag("user_agent.original", agent == null ? "" : agent)
-                .tag("audit-id", completed.auditId());
+                .tag("audit-id", request.auditId());
     }
 
     private static Span.Builder at(Span.Builder span, String name, Instant start) {
@@ -224,10 +178,10 @@ final class RequestTracingFilter implements Filter {
 
     /** Returns the trace ID of the Pod that the request created, or null for other requests. */
     private static @Nullable String createdPodTraceId(CompletedRequest completed) {
-        RequestInfo info = RequestContext.of(completed.request()).info();
+        RequestInfo info = completed.request().context().info();
         byte[] pod = completed.work().pod();
         if (pod == null
-                || completed.code() != HttpServletResponse.SC_CREATED
+                || completed.code() != HttpURLConnection.HTTP_CREATED
                 || !info.resource().equals("pods")
                 || !info.subresource().isEmpty()) {
             return null;

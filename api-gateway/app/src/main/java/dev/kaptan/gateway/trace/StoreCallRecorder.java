@@ -2,11 +2,11 @@ package dev.kaptan.gateway.trace;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** Records the store calls of one request for tracing. */
 public final class StoreCallRecorder {
@@ -57,8 +57,8 @@ public final class StoreCallRecorder {
     }
 
     /** Records the store calls made while {@code serving} runs. */
-    <T extends @Nullable Object> T during(Supplier<T> serving) {
-        return ScopedValue.where(CURRENT, this).call(serving::get);
+    <T> T during(ScopedValue.CallableOp<T, IOException> serving) throws IOException {
+        return ScopedValue.where(CURRENT, this).call(serving);
     }
 
     synchronized List<StoreCall> calls() {

@@ -1,14 +1,8 @@
 package dev.kaptan.gateway.ui;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.gateway.security.UserAuthenticationToken;
-
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.web.HttpRequestHandler;
-
-import java.io.IOException;
 
 /**
  * Issues a web UI login code for the caller of POST {@value #PATH}. The caller needs {@code post}
@@ -16,7 +10,7 @@ import java.io.IOException;
  * Callers with a token or an impersonated identity are rejected, because their session could
  * outlive the token or the permission to impersonate.
  */
-public final class LoginCodeHandler implements HttpRequestHandler {
+public final class LoginCodeHandler {
 
     public static final String PATH = WebUiFilter.PATH + "/codes";
 
@@ -26,20 +20,16 @@ public final class LoginCodeHandler implements HttpRequestHandler {
         this.sessions = sessions;
     }
 
-    @Override
-    public void handleRequest(HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        if (!request.getMethod().equals("POST")) {
+    public ApiResponse serve(Exchange exchange) {
+        if (!exchange.method().equals("POST")) {
             throw ApiException.methodNotAllowed();
         }
-        var until = UserAuthenticationToken.currentCertificateExpiry();
+        var until = exchange.authenticated().certificateExpiry();
         if (until == null) {
             throw ApiException.badRequest(
                     "login codes require a client certificate: log in with your token instead");
         }
-        SecretResponseWriter.write(
-                "code",
-                sessions.issueCode(new SessionUser(UserAuthenticationToken.current(), until)),
-                response);
+        return SecretResponse.of(
+                "code", sessions.issueCode(new SessionUser(exchange.user(), until)));
     }
 }

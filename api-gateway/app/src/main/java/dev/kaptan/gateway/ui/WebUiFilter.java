@@ -1,21 +1,17 @@
 package dev.kaptan.gateway.ui;
 
+import dev.kaptan.api.engine.server.RequestFilter;
+import dev.kaptan.api.engine.server.exchange.DocumentResponseWriter;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.assets.StaticSite;
 import dev.kaptan.gateway.assets.WebJars;
-import dev.kaptan.gateway.http.RequestContext;
-
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.regex.Pattern;
 
 /**
@@ -26,7 +22,7 @@ import java.util.regex.Pattern;
  * token (DELETE). The {@code Authorization} header carries the code or token. No cookies are used,
  * so other sites cannot act on a user's behalf.
  */
-public final class WebUiFilter implements Filter {
+public final class WebUiFilter implements RequestFilter {
 
     public static final String PATH = "/ui";
 
@@ -76,33 +72,33 @@ public final class WebUiFilter implements Filter {
     }
 
     @Override
-    public void doFilter(ServletRequest servlet, ServletResponse reply, FilterChain chain)
-            throws IOException, ServletException {
-        var request = (HttpServletRequest) servlet;
-        var response = (HttpServletResponse) reply;
-        switch (RequestContext.of(request).info().path()) {
-            case LoginCodeHandler.PATH -> chain.doFilter(request, response);
-            case SESSION_PATH -> handleSession(request, response);
-            default -> site.serve(request, response);
+    public void filter(Exchange exchange, RequestHandler next) throws IOException {
+        var path = exchange.context().info().path();
+        if (!site.contains(exchange) || path.equals(LoginCodeHandler.PATH)) {
+            next.handle(exchange);
+        } else if (path.equals(SESSION_PATH)) {
+            handleSession(exchange);
+        } else {
+            site.serve(exchange);
         }
     }
 
-    private void handleSession(HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        switch (request.getMethod()) {
+    private void handleSession(Exchange exchange) throws IOException {
+        switch (exchange.method()) {
             case "POST" ->
-                    SecretResponseWriter.write(
-                            "token", sessions.redeemCode(bearer(request)), response);
+                    DocumentResponseWriter.write(
+                            SecretResponse.of("token", sessions.redeemCode(bearer(exchange))),
+                            exchange);
             case "DELETE" -> {
-                sessions.revoke(bearer(request));
-                response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+                sessions.revoke(bearer(exchange));
+                exchange.setStatus(HttpURLConnection.HTTP_NO_CONTENT);
             }
             default -> throw ApiException.methodNotAllowed();
         }
     }
 
-    private static String bearer(HttpServletRequest request) {
-        var header = request.getHeader("Authorization");
+    private static String bearer(Exchange exchange) {
+        var header = exchange.header("Authorization");
         var secret = BEARER.matcher(header == null ? "" : header);
         if (!secret.matches()) {
             throw ApiException.unauthorized();

@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
 import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.server.exchange.RequestContext;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.gateway.http.RequestContext;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 

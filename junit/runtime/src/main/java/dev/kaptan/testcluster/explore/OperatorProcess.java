@@ -1,7 +1,7 @@
 package dev.kaptan.testcluster.explore;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.testcluster.gateway.Caller;

@@ -1,7 +1,7 @@
 package dev.kaptan.testcluster.fault;
 
-import dev.kaptan.api.engine.endpoints.loopback.InjectedError;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.http.InjectedError;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.junit.internal.FaultRegistration;
 import dev.kaptan.junit.internal.FaultSpec;

@@ -1,6 +1,6 @@
 package dev.kaptan.testcluster.gateway;
 
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
 import dev.kaptan.plugin.authentication.User;
 
 /**

@@ -1,23 +1,25 @@
 package dev.kaptan.testcluster.gateway;
 
-import dev.kaptan.api.engine.endpoints.loopback.ApiCall;
-import dev.kaptan.api.engine.endpoints.loopback.InMemoryApiServer;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.server.InMemoryApiServer;
+import dev.kaptan.api.engine.server.RequestDecorator;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.testcluster.node.SimulatedKubeletApi;
 import dev.kaptan.testcluster.timeline.Author;
 import dev.kaptan.testcluster.timeline.RecordingStore;
 import dev.kaptan.testcluster.timeline.Timeline;
 
+import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Serves the requests of all transports. Thread-safe. */
+/** Decorates the handler chain with a test's interceptors and its timeline. Thread-safe. */
 public final class ClusterGateway {
 
     private static final String CONTROLLER_PREFIX = "system:serviceaccount:kube-system:";
@@ -52,14 +54,20 @@ public final class ClusterGateway {
         interceptors.add(interceptor);
     }
 
-    /**
-     * Serves a request. The response is a document, a watch or a node stream.
-     *
-     * @throws ApiException with the Status to send if the request fails
-     * @throws ResponseLostException if the client must get no response
-     */
-    public ApiResponse serve(Caller caller, ApiCall call) throws InterruptedException {
-        var request = server.authenticate(call, caller.user());
+    /** Returns the decorator for a caller's requests. */
+    public RequestDecorator decorator(Caller caller) {
+        return (request, next) -> {
+            try {
+                return serve(caller, request, next);
+            } catch (ResponseLostException lost) {
+                throw new IOException(lost.getMessage(), lost);
+            }
+        };
+    }
+
+    private ApiResponse serve(Caller caller, ApiRequest request, Supplier<ApiResponse> server)
+            throws InterruptedException {
+        request.body().read(); // interceptors may read it after the request has ended
         var info = request.info();
         var user = request.user().name();
         boolean component = caller.role() == Caller.Role.COMPONENT;
@@ -74,18 +82,21 @@ public final class ClusterGateway {
             preparation.accept(request);
         }
         if (caller.role() != Caller.Role.CLIENT) {
-            return execute(request, author);
+            return execute(request, author, server);
         }
         var intercepted = new ClientRequest(caller, request, author);
-        return caller.interceptor().intercept(intercepted, () -> proceed(intercepted, 0));
+        return caller.interceptor().intercept(intercepted, () -> proceed(intercepted, 0, server));
     }
 
-    private ApiResponse proceed(ClientRequest request, int next) throws InterruptedException {
+    private ApiResponse proceed(ClientRequest request, int next, Supplier<ApiResponse> server)
+            throws InterruptedException {
         if (next < interceptors.size()) {
-            return interceptors.get(next).intercept(request, () -> proceed(request, next + 1));
+            return interceptors
+                    .get(next)
+                    .intercept(request, () -> proceed(request, next + 1, server));
         }
         try {
-            var response = execute(request.request(), request.author());
+            var response = execute(request.request(), request.author(), server);
             return response instanceof ApiResponse.Watch watch
                     ? new ApiResponse.Watch(watch.contentType(), watches.open(request, watch))
                     : response;
@@ -100,8 +111,8 @@ public final class ClusterGateway {
         }
     }
 
-    private ApiResponse execute(ApiRequest request, Author author) {
-        return switch (store.as(author, () -> server.serve(request))) {
+    private ApiResponse execute(ApiRequest request, Author author, Supplier<ApiResponse> server) {
+        return switch (store.as(author, server)) {
             case ApiResponse.Proxy target -> SimulatedKubeletApi.proxy(target, request.method());
             case ApiResponse.ExtensionServer target ->
                     throw SimulatedKubeletApi.unsupported(
@@ -116,14 +127,9 @@ public final class ClusterGateway {
      * @throws ApiException if it fails
      */
     public void send(String method, String path, String contentType, String json) {
-        var call =
-                new ApiCall(
-                        method,
-                        path,
-                        QueryParameters.NONE,
-                        name -> name.equals("Content-Type") ? List.of(contentType) : List.of(),
-                        () -> json.getBytes(StandardCharsets.UTF_8));
-        var request = server.authenticate(call, InMemoryApiServer.ADMINISTRATOR);
-        execute(request, new Author("kaptan", false, request.info().verb()));
+        var verb = RequestInfoFactory.parse(method, path, QueryParameters.NONE).verb();
+        store.as(
+                new Author("kaptan", false, verb),
+                () -> server.send(method, path, contentType, json));
     }
 }

@@ -2,16 +2,15 @@ package dev.kaptan.testcluster.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kaptan.api.engine.endpoints.loopback.ApiCall;
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Blocker;
 import org.eclipse.jetty.util.BufferUtil;
-import org.eclipse.jetty.util.URIUtil;
+import org.jspecify.annotations.Nullable;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,14 +24,13 @@ import java.util.EnumSet;
  * Sends one request to a remote API server, as {@code kubectl proxy} does. It then copies bytes in
  * both directions until one side closes, so watches, WebSockets and SPDY pass unchanged.
  */
-record RequestRelay(Request request, RequestRouter.Remote remote) {
+record RequestRelay(Request request, String rawPath, @Nullable String user) {
 
     private static final int BUFFER_BYTES = 16 * 1024;
 
     /** Returns when the response has ended. The caller must close the client's connection. */
-    void run() throws IOException {
-        var body = ApiCall.readBody(Content.Source.asInputStream(request));
-        try (var server = remote.server().connect()) {
+    void run(RemoteServer remote, byte[] body) throws IOException {
+        try (var server = remote.connect()) {
             server.getOutputStream().write(head(body.length).getBytes(ISO_8859_1));
             server.getOutputStream().write(body);
             var statusLine = readLine(server.getInputStream());
@@ -43,7 +41,9 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
                             (upgraded ? statusLine : statusLine + "Connection: close\r\n")
                                     .getBytes(ISO_8859_1)));
             var toServer = upgraded ? server.getOutputStream() : OutputStream.nullOutputStream();
-            remote.threads().execute(() -> copyFromClient(toServer, server));
+            BlockingIoThreads.builder()
+                    .name("kaptan-relay")
+                    .start(() -> copyFromClient(toServer, server));
             copyToClient(server);
         }
     }
@@ -61,10 +61,7 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
 
     private String head(int bodyLength) {
         var query = request.getHttpURI().getQuery();
-        var head =
-                new StringBuilder(request.getMethod())
-                        .append(' ')
-                        .append(URIUtil.encodePath(remote.path()));
+        var head = new StringBuilder(request.getMethod()).append(' ').append(rawPath);
         head.append(query == null ? "" : "?" + query).append(" HTTP/1.1\r\n");
         headers(bodyLength).forEach(field -> head.append(field).append("\r\n"));
         return head.append("\r\n").toString();
@@ -81,7 +78,7 @@ record RequestRelay(Request request, RequestRouter.Remote remote) {
             headers.remove(EnumSet.of(HttpHeader.UPGRADE, HttpHeader.HTTP2_SETTINGS))
                     .put(HttpHeader.CONNECTION, "close");
         }
-        return remote.user() == null ? headers : headers.put("Impersonate-User", remote.user());
+        return user == null ? headers : headers.put("Impersonate-User", user);
     }
 
     private EndPoint client() {

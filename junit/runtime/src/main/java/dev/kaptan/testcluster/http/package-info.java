@@ -1,4 +1,4 @@
-/** Serves test clusters over HTTP/1.1 and WebSocket, from one Jetty server per JVM. */
+/** Relays the requests of a loopback port to an API server in another process. */
 @NullMarked
 package dev.kaptan.testcluster.http;
 

@@ -2,12 +2,17 @@ package dev.kaptan.testcluster.node;
 
 import dev.kaptan.agent.lookup.ContainerLookup;
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
+import dev.kaptan.agent.remotecommand.ChannelProtocol;
+import dev.kaptan.agent.remotecommand.ExecChannels;
 import dev.kaptan.agent.simulated.PodScript;
 import dev.kaptan.agent.simulated.SimulatedKubelet;
 import dev.kaptan.agent.simulated.SimulatedNodes;
-import dev.kaptan.api.engine.endpoints.loopback.ApiCall;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.server.exchange.BackendForwarder;
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.RequestUriDecoder;
+import dev.kaptan.api.engine.server.exchange.WebSocketProtocols;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.runtime.ExecResult;
 import dev.kaptan.runtime.LogOptions;
@@ -16,7 +21,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.OutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -36,16 +42,11 @@ import java.util.regex.Pattern;
  * @param nodes waits until the nodes have started
  */
 public record SimulatedKubeletApi(
-        Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock) {
+        Supplier<SimulatedNodes> nodes, PodScript script, InstantSource clock)
+        implements BackendForwarder {
 
     private static final Pattern DIRECTORY =
             Pattern.compile("(/(volumes|snapshots)/[^/]+)(/content)?");
-
-    /** A container's log. Writing it blocks for as long as the client follows it. */
-    @FunctionalInterface
-    public interface Log {
-        void writeTo(OutputStream out) throws InterruptedException;
-    }
 
     /** The parts of a kubelet path: {@code /operation/namespace/pod/container?query}. */
     private record StreamTarget(
@@ -55,12 +56,37 @@ public record SimulatedKubeletApi(
             String container,
             QueryParameters query) {}
 
-    /** Returns whether a stream is a log. All others need a connection upgrade. */
-    public static boolean isLog(ApiResponse.NodeStream stream) {
-        return !stream.upgrade();
+    @Override
+    public void forward(ApiResponse target, Exchange exchange) throws IOException {
+        if (!(target instanceof ApiResponse.NodeStream stream)) {
+            throw unsupported("there is no server to forward to");
+        }
+        if (!stream.upgrade()) {
+            sendLog(stream, exchange);
+        } else if (WebSocketProtocols.isUpgradeRequest(exchange)) {
+            sendResult(exec(stream), exchange);
+        } else {
+            throw unsupported("only exec over WebSocket is supported, and it needs a script");
+        }
     }
 
-    public Log log(ApiResponse.NodeStream stream) {
+    private static void sendResult(ExecResult result, Exchange exchange) {
+        var name =
+                WebSocketProtocols.offered(exchange).stream()
+                        .filter(List.of(ChannelProtocol.names())::contains)
+                        .findFirst()
+                        .orElse(null);
+        var protocol = ChannelProtocol.of(name);
+        exchange.upgradeToWebSocket(
+                name,
+                client ->
+                        new ExecChannels(protocol, frame -> client.send(frame, protocol.isText()))
+                                .sendResult(result),
+                () -> {});
+    }
+
+    /** Blocks for as long as the client follows the log. */
+    private void sendLog(ApiResponse.NodeStream stream, Exchange exchange) throws IOException {
         var target = target(stream);
         var query = target.query();
         boolean previous = query.flag("previous");
@@ -69,15 +95,21 @@ public record SimulatedKubeletApi(
                         .container()
                         .id();
         var options = logOptions(query, query.flag("follow") && !previous);
-        return out ->
-                target.kubelet()
-                        .readLogs(
-                                id,
-                                options,
-                                (bytes, source) -> {
-                                    out.write(bytes);
-                                    out.flush();
-                                });
+        var out = exchange.out();
+        exchange.setContentType("text/plain");
+        try (var disconnect = exchange.onDisconnect(Thread.currentThread()::interrupt)) {
+            out.flush();
+            target.kubelet()
+                    .readLogs(
+                            id,
+                            options,
+                            (bytes, source) -> {
+                                out.write(bytes);
+                                out.flush();
+                            });
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException("the client disconnected or the cluster is closing");
+        }
     }
 
     private LogOptions logOptions(QueryParameters query, boolean follow) {
@@ -104,7 +136,7 @@ public record SimulatedKubeletApi(
     }
 
     /** Runs a scripted command, and returns the streams that the client asked for. */
-    public ExecResult exec(ApiResponse.NodeStream stream) {
+    private ExecResult exec(ApiResponse.NodeStream stream) {
         var target = target(stream);
         if (!target.operation().equals("exec")) {
             throw unsupported(target.operation() + " needs a real container");
@@ -134,7 +166,7 @@ public record SimulatedKubeletApi(
                 pod,
                 kubelet,
                 parts[parts.length - 1],
-                ApiCall.parseQuery(uri.getRawQuery()));
+                RequestUriDecoder.query(uri.getRawQuery()));
     }
 
     private static <T> T lookup(StreamTarget target, Function<ContainerLookup, T> find) {

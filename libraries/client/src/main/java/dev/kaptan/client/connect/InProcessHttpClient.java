@@ -2,6 +2,7 @@ package dev.kaptan.client.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.inprocess.InProcessRequest;
 import dev.kaptan.service.inprocess.InProcessResponse;
 import dev.kaptan.service.inprocess.InProcessServer;
@@ -29,13 +30,14 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -46,10 +48,7 @@ final class InProcessHttpClient
                 InProcessHttpClient.Factory,
                 InProcessHttpClient.ClientBuilder> {
 
-    /**
-     * @param threads runs each request
-     */
-    record Factory(InProcessServer server, Executor threads, List<X509Certificate> certificates)
+    record Factory(InProcessServer server, List<X509Certificate> certificates)
             implements HttpClient.Factory {
 
         @Override
@@ -63,7 +62,7 @@ final class InProcessHttpClient
          */
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            var builder = new Factory(server, threads, certificates(config)).newBuilder();
+            var builder = new Factory(server, certificates(config)).newBuilder();
             builder.tag(config.getRequestConfig());
             HttpClientUtils.createApplicableInterceptors(config, this)
                     .forEach(builder::addOrReplaceInterceptor);
@@ -172,10 +171,19 @@ final class InProcessHttpClient
                         body.cancel();
                     }
                 };
-        factory.threads()
-                .execute(() -> {
+        // A caller that waits for the whole response serves its own request, which saves two thread
+        // switches. The server has no deadline for a proxied request, so its caller must stay free
+        // to give up.
+        boolean streaming =
+                !ResponseLimitInterceptor.isBuffered(consumer)
+                        || request.uri().getRawPath().contains("/proxy");
+        Runnable call =
+                () -> {
                     try {
-                        factory.server().serve(convert(request, factory.certificates()), receiver);
+                        factory.server()
+                                .serve(
+                                        convert(request, factory.certificates(), streaming),
+                                        receiver);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         result.completeExceptionally(
@@ -184,12 +192,18 @@ final class InProcessHttpClient
                     } catch (IOException | RuntimeException | Error e) {
                         result.completeExceptionally(e);
                     }
-                });
+                };
+        if (streaming) {
+            BlockingIoThreads.builder().name("in-process-request").start(call);
+        } else {
+            call.run();
+        }
         return result;
     }
 
     private static InProcessRequest convert(
-            StandardHttpRequest request, List<X509Certificate> certificates) throws IOException {
+            StandardHttpRequest request, List<X509Certificate> certificates, boolean streaming)
+            throws IOException {
         var body = body(request);
         var headers = new HashMap<>(request.headers());
         if (request.getContentType() != null) {
@@ -198,7 +212,14 @@ final class InProcessHttpClient
         if (request.body() != null) {
             headers.put("Content-Length", List.of(Integer.toString(body.length)));
         }
-        return new InProcessRequest(request.method(), request.uri(), headers, body, certificates);
+        return new InProcessRequest(
+                request.method(),
+                request.uri(),
+                headers,
+                body,
+                certificates,
+                streaming,
+                Objects.requireNonNullElse(request.getTimeout(), Duration.ZERO));
     }
 
     private static byte[] body(StandardHttpRequest request) throws IOException {

@@ -1,6 +1,5 @@
 package dev.kaptan.client.connect;
 
-import dev.kaptan.service.concurrent.BlockingIoThreads;
 import dev.kaptan.service.inprocess.InProcessServer;
 
 import io.fabric8.kubernetes.client.Config;
@@ -84,14 +83,7 @@ public final class KubernetesClientFactory {
                 new KubernetesClientBuilder()
                         .withHttpClientFactory(new NetworkClientFactory(REQUEST_TIMEOUT));
         if (local != null) {
-            builder.withHttpClientFactory(
-                    new InProcessHttpClient.Factory(
-                            local,
-                            request ->
-                                    BlockingIoThreads.builder()
-                                            .name("in-process-request")
-                                            .start(request),
-                            List.of()));
+            builder.withHttpClientFactory(new InProcessHttpClient.Factory(local, List.of()));
         }
         return NameValidatingClient.of(
                 builder.withConfig(config)
@@ -102,10 +94,7 @@ public final class KubernetesClientFactory {
                         .build());
     }
 
-    /**
-     * Opens a client without credentials or timeouts, which calls a test's server on the caller's
-     * thread. The server must write streams on threads of its own.
-     */
+    /** Opens a client without credentials or timeouts, for a server that knows its user. */
     public static KubernetesClient over(InProcessServer server, String userAgent) {
         var config = Config.empty();
         config.setUserAgent(userAgent);
@@ -117,8 +106,7 @@ public final class KubernetesClientFactory {
         return NameValidatingClient.of(
                 new KubernetesClientBuilder()
                         .withConfig(config)
-                        .withHttpClientFactory(
-                                new InProcessHttpClient.Factory(server, Runnable::run, List.of()))
+                        .withHttpClientFactory(new InProcessHttpClient.Factory(server, List.of()))
                         .withKubernetesSerialization(SHARED)
                         .build());
     }

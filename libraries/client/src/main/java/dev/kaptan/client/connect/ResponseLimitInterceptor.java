@@ -82,7 +82,7 @@ final class ResponseLimitInterceptor implements Interceptor {
     /**
      * Returns whether the whole body is buffered. The consumer is null for a WebSocket handshake.
      */
-    private static boolean isBuffered(AsyncBody.@Nullable Consumer<List<ByteBuffer>> consumer) {
+    static boolean isBuffered(AsyncBody.@Nullable Consumer<List<ByteBuffer>> consumer) {
         return consumer != null && consumer.unwrap(ByteArrayBodyHandler.class) != null;
     }
 

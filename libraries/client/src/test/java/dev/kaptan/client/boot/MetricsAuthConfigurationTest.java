@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;

@@ -1,8 +1,5 @@
 package dev.kaptan.service.http;
 
-import jakarta.servlet.http.HttpServletRequest;
-
-import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.EofException;
@@ -12,7 +9,6 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Detects a client disconnect while the server has nothing to send. Jetty does not notice this on
@@ -22,23 +18,15 @@ import java.util.concurrent.CompletionStage;
  */
 public final class ClientDisconnectDetector implements AutoCloseable {
 
-    /**
-     * The attribute of a request from this process, which has no connection: a {@link
-     * CompletionStage} that completes when the client stops reading.
-     */
-    public static final String IN_PROCESS = "dev.kaptan.in-process";
-
     private static final int BUFFER_BYTES = 512;
 
-    private final @Nullable Request request;
+    private final Request request;
     private final @Nullable AbstractEndPoint http1EndPoint;
     private final Runnable onDisconnect;
     private boolean finished;
 
     private ClientDisconnectDetector(
-            @Nullable Request request,
-            @Nullable AbstractEndPoint http1EndPoint,
-            Runnable onDisconnect) {
+            Request request, @Nullable AbstractEndPoint http1EndPoint, Runnable onDisconnect) {
         this.request = request;
         this.http1EndPoint = http1EndPoint;
         this.onDisconnect = onDisconnect;
@@ -48,15 +36,9 @@ public final class ClientDisconnectDetector implements AutoCloseable {
      * Runs the callback when the client closes its connection or resets its stream, at most once
      * and never after {@link #close}. The callback must not block.
      */
-    public static ClientDisconnectDetector of(HttpServletRequest request, Runnable onDisconnect) {
-        if (request.getAttribute(IN_PROCESS) instanceof CompletionStage<?> closed) {
-            var local = new ClientDisconnectDetector(null, null, onDisconnect);
-            var unused = closed.thenRun(local::notifyDisconnected);
-            return local;
-        }
-        var core = ServletContextRequest.getServletContextRequest(request);
-        var detector = new ClientDisconnectDetector(core, http1EndPoint(core), onDisconnect);
-        core.addFailureListener(failure -> detector.notifyDisconnected());
+    public static ClientDisconnectDetector of(Request request, Runnable onDisconnect) {
+        var detector = new ClientDisconnectDetector(request, http1EndPoint(request), onDisconnect);
+        request.addFailureListener(failure -> detector.notifyDisconnected());
         detector.awaitInput();
         return detector;
     }
@@ -78,7 +60,7 @@ public final class ClientDisconnectDetector implements AutoCloseable {
     }
 
     private synchronized void read() {
-        if (request == null || http1EndPoint == null || finished) {
+        if (http1EndPoint == null || finished) {
             return;
         }
         try {

@@ -1,6 +1,6 @@
 package dev.kaptan.agent.testing;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 

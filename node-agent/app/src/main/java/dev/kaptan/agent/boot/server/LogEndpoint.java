@@ -8,6 +8,7 @@ import dev.kaptan.service.http.ClientDisconnectDetector;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,9 @@ final class LogEndpoint {
         var out = response.getOutputStream();
         var options = new LogOptions(follow && !previous, timestamps, since, tailLines, limitBytes);
         try (var disconnectDetector =
-                ClientDisconnectDetector.of(request, Thread.currentThread()::interrupt)) {
+                ClientDisconnectDetector.of(
+                        ServletContextRequest.getServletContextRequest(request),
+                        Thread.currentThread()::interrupt)) {
             runtime.readLogs(
                     target.container().id(),
                     options,

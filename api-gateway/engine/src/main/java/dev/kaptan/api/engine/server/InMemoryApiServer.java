@@ -1,0 +1,193 @@
+package dev.kaptan.api.engine.server;
+
+import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.ApiServerConfig;
+import dev.kaptan.api.engine.ApiServerConfig.PortRange;
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
+import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
+import dev.kaptan.api.engine.endpoints.request.ApiRequest;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
+import dev.kaptan.api.engine.endpoints.request.QueryParameters;
+import dev.kaptan.api.engine.endpoints.request.RequestInfoFactory;
+import dev.kaptan.api.engine.extension.aggregation.AggregationConfig;
+import dev.kaptan.api.engine.extension.metrics.KubeletStatsReader;
+import dev.kaptan.api.engine.rest.componentstatus.ComponentHealthReader;
+import dev.kaptan.api.engine.server.authentication.CertificateAuthenticator;
+import dev.kaptan.api.engine.server.authentication.CredentialAuthenticator;
+import dev.kaptan.api.engine.server.metrics.DeferredMeters;
+import dev.kaptan.api.engine.server.metrics.RequestMetrics;
+import dev.kaptan.api.engine.storage.KeyValueStore;
+import dev.kaptan.api.engine.storage.ValueTransformer;
+import dev.kaptan.api.engine.webhook.WebhookCaller;
+import dev.kaptan.api.model.builtin.BuiltInKinds;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.service.CpuQuota;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * An engine and its handler chain, on a store that the caller provides. It has no transport: pass
+ * an entry to an {@code InProcessAdapter} or an {@code HttpListener}.
+ */
+public final class InMemoryApiServer implements AutoCloseable {
+
+    /** The user that a trusted client is unless it sends a token or impersonates another. */
+    public static final User ADMINISTRATOR =
+            User.of("kubernetes-admin", User.MASTERS_GROUP, User.AUTHENTICATED_GROUP);
+
+    private static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
+    private static final long READY_TIMEOUT_NANOS =
+            CpuQuota.stretch(Duration.ofMinutes(1)).toNanos();
+    private static final long READY_POLL_NANOS = 100_000;
+
+    private final ApiServer engine;
+    private final HandlerChain chain;
+    private final CredentialAuthenticator tokens;
+    private final boolean rbac;
+
+    /**
+     * Starts the server and waits until it is ready. The caller closes the store and the webhook
+     * client.
+     */
+    public InMemoryApiServer(
+            InMemoryServerSettings settings, KeyValueStore store, WebhookCaller webhooks) {
+        rbac = settings.rbac();
+        // Generates the token keys while the built-in kinds load. Each step takes about a tenth of
+        // the first cluster's startup time in a JVM.
+        var given = settings.serviceAccounts();
+        var keys =
+                given == null
+                        ? CompletableFuture.supplyAsync(InMemoryApiServer::generateKeys)
+                        : CompletableFuture.completedFuture(given);
+        BuiltInKinds.kinds(settings.release());
+        engine = ApiServer.start(config(settings, store, webhooks, keys.join()));
+        tokens = new CredentialAuthenticator(CertificateAuthenticator.NONE, engine.tokens());
+        chain =
+                new HandlerChain(
+                        () -> engine,
+                        RequestLimits.DEFAULT,
+                        new RequestMetrics(new DeferredMeters(null)),
+                        new ChainPorts(
+                                RequestFilter.NONE,
+                                Auditor.NONE,
+                                this::promote,
+                                RequestFilter.NONE,
+                                Map.of()));
+        awaitReadiness();
+    }
+
+    private static ApiServerConfig config(
+            InMemoryServerSettings settings,
+            KeyValueStore store,
+            WebhookCaller webhooks,
+            ServiceAccountKeys keys) {
+        return new ApiServerConfig(
+                store,
+                ValueTransformer.PLAIN,
+                settings.clock(),
+                new SecureRandom(),
+                settings.serviceCidr(),
+                PortRange.NODE_PORTS,
+                "127.0.0.1",
+                settings.port(),
+                false,
+                keys,
+                List.of(),
+                AuthorizerChainFactory.NODE_RBAC,
+                settings.admission(),
+                webhooks,
+                KubeletStatsReader.NONE,
+                ComponentHealthReader.NONE,
+                AggregationConfig.NONE,
+                settings.release(),
+                settings.plugins());
+    }
+
+    private static ServiceAccountKeys generateKeys() {
+        try {
+            var generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(256);
+            var pair = generator.generateKeyPair();
+            return new ServiceAccountKeys(pair.getPrivate(), pair.getPublic(), ISSUER);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("the JDK does not support EC keys", impossible);
+        }
+    }
+
+    private void awaitReadiness() {
+        long end = System.nanoTime() + READY_TIMEOUT_NANOS;
+        while (!engine.readiness().stream().allMatch(HealthCheck::passed)) {
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException("not ready in time: " + engine.readiness());
+            }
+            LockSupport.parkNanos(READY_POLL_NANOS);
+        }
+    }
+
+    /**
+     * Returns the entry for a trusted client, which is this user unless it sends a token or
+     * impersonates.
+     */
+    public HandlerChain.Entry as(User user) {
+        return chain.entry(tokens.orElse(user));
+    }
+
+    /**
+     * Returns the entry for untrusted clients, which present a certificate or a token.
+     *
+     * @param anonymous whether requests without credentials proceed as {@code system:anonymous}
+     */
+    public HandlerChain.Entry authenticating(
+            CertificateAuthenticator certificates, boolean anonymous) {
+        return chain.entry(
+                new CredentialAuthenticator(certificates, engine.tokens())
+                        .orAnonymous(path -> anonymous));
+    }
+
+    /** Makes an authenticated user an administrator if RBAC is off. */
+    private User promote(User user) {
+        if (rbac
+                || user.name().equals(User.ANONYMOUS)
+                || user.groups().contains(User.MASTERS_GROUP)) {
+            return user;
+        }
+        var groups = Stream.concat(user.groups().stream(), Stream.of(User.MASTERS_GROUP)).toList();
+        return new User(user.name(), user.uid(), groups, user.extra());
+    }
+
+    /**
+     * Sends a request as the administrator, without a client. It is for a cluster's own setup.
+     *
+     * @throws ApiException if the request fails
+     */
+    public ApiResponse send(String method, String path, String contentType, String body) {
+        var query = QueryParameters.NONE;
+        return engine.serve(
+                new ApiRequest(
+                        method,
+                        RequestInfoFactory.parse(method, path, query),
+                        query,
+                        "*/*",
+                        contentType,
+                        "",
+                        ADMINISTRATOR,
+                        () -> body.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public void close() {
+        chain.close();
+        engine.close();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kaptan.api.engine.server;
+
+import dev.kaptan.api.engine.ApiServerConfig.ServiceAccountKeys;
+import dev.kaptan.api.engine.admission.AdmissionConfig;
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.plugin.Plugins;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Clock;
+
+/**
+ * The settings of an {@link InMemoryApiServer}.
+ *
+ * @param port the port that the {@code kubernetes} Service advertises
+ * @param rbac whether to enforce RBAC; otherwise every user is an administrator
+ * @param serviceAccounts the token keys; null to generate them
+ */
+public record InMemoryServerSettings(
+        Clock clock,
+        int port,
+        boolean rbac,
+        String serviceCidr,
+        AdmissionConfig admission,
+        @Nullable ServiceAccountKeys serviceAccounts,
+        KubernetesRelease release,
+        Plugins plugins) {
+
+    /** Returns settings with the default Service CIDR and admission plugins. */
+    public static InMemoryServerSettings of(Clock clock, int port, boolean rbac) {
+        return new InMemoryServerSettings(
+                clock,
+                port,
+                rbac,
+                "10.96.0.0/16",
+                AdmissionConfig.BUILT_IN,
+                null,
+                KubernetesRelease.DEFAULT,
+                Plugins.NONE);
+    }
+
+    /** Returns these settings for a server of another Kubernetes release. */
+    public InMemoryServerSettings with(KubernetesRelease other) {
+        return new InMemoryServerSettings(
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, other, plugins);
+    }
+
+    /** Returns these settings with other added plugins. */
+    public InMemoryServerSettings with(Plugins other) {
+        return new InMemoryServerSettings(
+                clock, port, rbac, serviceCidr, admission, serviceAccounts, release, other);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kaptan.api.engine.server.exchange;
+
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Frames;
+import dev.kaptan.api.engine.endpoints.request.ApiResponse.Watch;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.nio.ByteBuffer;
+
+/**
+ * Streams a watch over plain HTTP in a chunked response. Each event is one line or, for binary
+ * encodings, a four-byte length followed by the event. The headers are sent only once the watch is
+ * established, so the watch sees every write that the client makes after receiving them.
+ */
+final class HttpWatchWriter {
+
+    private HttpWatchWriter() {}
+
+    static void write(Watch watch, Exchange exchange) throws IOException, InterruptedException {
+        exchange.setStatus(HttpURLConnection.HTTP_OK);
+        exchange.setContentType(watch.contentType());
+        exchange.onWatch(watch.frames());
+        var out = exchange.out();
+        watch.frames()
+                .copyTo(watch.text() ? new LineDelimitedSink(out) : new LengthPrefixedSink(out));
+    }
+
+    private record LineDelimitedSink(OutputStream out) implements Frames.Sink {
+        @Override
+        public void frame(byte[] event) throws IOException {
+            out.write(event);
+            out.write('\n');
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+
+    private record LengthPrefixedSink(OutputStream out) implements Frames.Sink {
+        @Override
+        public void frame(byte[] event) throws IOException {
+            out.write(ByteBuffer.allocate(Integer.BYTES).putInt(event.length).array());
+            out.write(event);
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.kaptan.api.http;
+
+import dev.kaptan.api.engine.server.exchange.Exchange;
+import dev.kaptan.api.engine.server.exchange.WebSocketWriter;
+import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.service.http.ClientDisconnectDetector;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow.Subscription;
+
+/** A request that has arrived on a connection. */
+public final class JettyExchange extends Exchange {
+
+    private final Request request;
+    private final Response response;
+    private final Executor threads;
+    private @Nullable InputStream in;
+    private Callback.@Nullable Completable upgraded;
+
+    /**
+     * @param threads runs the writers of WebSocket connections
+     */
+    JettyExchange(Request request, Response response, Executor threads) {
+        super(
+                request.getMethod(),
+                Objects.requireNonNullElse(request.getHttpURI().getPath(), ""),
+                request.getHttpURI().getQuery());
+        this.request = request;
+        this.response = response;
+        this.threads = threads;
+    }
+
+    /**
+     * Returns the Jetty request of an exchange, for taking over its connection.
+     *
+     * @throws ApiException BadRequest if it has no HTTP/1.1 connection
+     */
+    public static Request http1Request(Exchange exchange) {
+        if (exchange instanceof JettyExchange jetty
+                && jetty.request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1) {
+            return jetty.request;
+        }
+        throw ApiException.badRequest("only HTTP/1.1 connections can be upgraded");
+    }
+
+    @Override
+    public @Nullable String header(String name) {
+        return request.getHeaders().get(name);
+    }
+
+    @Override
+    public List<String> headers(String name) {
+        return request.getHeaders().getValuesList(name);
+    }
+
+    @Override
+    public Collection<String> headerNames() {
+        return request.getHeaders().getFieldNamesCollection();
+    }
+
+    @Override
+    public long contentLength() {
+        return request.getLength();
+    }
+
+    @Override
+    public InputStream in() {
+        if (in == null) {
+            in = Content.Source.asInputStream(request);
+        }
+        return in;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return Request.getRemoteAddr(request);
+    }
+
+    @Override
+    public List<X509Certificate> certificates() {
+        return request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
+                                instanceof EndPoint.SslSessionData tls
+                        && tls.peerCertificates() != null
+                ? Arrays.asList(tls.peerCertificates())
+                : List.of();
+    }
+
+    @Override
+    public void setHeader(String name, String value) {
+        response.getHeaders().put(name, value);
+    }
+
+    @Override
+    public void addHeader(String name, String value) {
+        response.getHeaders().add(name, value);
+    }
+
+    @Override
+    protected void send(ByteBuffer bytes, boolean last) throws IOException {
+        prepare(last);
+        Content.Sink.write(response, last, bytes);
+    }
+
+    /**
+     * Jetty closes an HTTP/1.1 connection whose request body is unread, so the client must not
+     * reuse it.
+     */
+    private void prepare(boolean last) {
+        if (!response.isCommitted()) {
+            response.setStatus(status());
+            if (last && !isMultiplexed() && !request.consumeAvailable()) {
+                response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
+            }
+        }
+    }
+
+    private boolean isMultiplexed() {
+        return request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;
+    }
+
+    @Override
+    public Subscription onDisconnect(Runnable action) {
+        return ClientDisconnectDetector.of(request, action)::close;
+    }
+
+    @Override
+    public void upgradeToWebSocket(
+            @Nullable String protocol, WebSocketWriter writer, Runnable ended) {
+        var handshake = new Callback.Completable();
+        var stream = new WebSocketStream(writer, ended, threads);
+        if (!stream.accept(protocol, request, response, handshake)) {
+            throw ApiException.badRequest("the request is not a valid WebSocket handshake");
+        }
+        setStatus(HttpStatus.SWITCHING_PROTOCOLS_101);
+        upgraded = handshake;
+    }
+
+    /** Sends what remains of the response, without blocking. */
+    void complete(Callback done) {
+        if (upgraded != null) {
+            done.completeWith(upgraded);
+        } else if (out().isClosed()) {
+            done.succeeded();
+        } else {
+            prepare(true);
+            response.write(true, out().drain(), done);
+        }
+    }
+
+    /**
+     * Closes the connection or resets the HTTP/2 stream. Jetty does not log this exception type.
+     */
+    void abort(Throwable cause, Callback done) {
+        if (!isMultiplexed()) {
+            request.getConnectionMetaData().getConnection().getEndPoint().close();
+        }
+        done.failed(new Request.Handler.AbortException(new EofException(cause)));
+    }
+}
