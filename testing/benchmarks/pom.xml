@@ -27,16 +27,12 @@
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-scheduler-service</artifactId>
     </dependency>
-    <!-- The cost of a policy is measured in-process, too. -->
-    <dependency>
-      <groupId>dev.kaptan</groupId>
-      <artifactId>kaptan-api-engine</artifactId>
-    </dependency>
+    
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-etcd-api</artifactId>
     </dependency>
-    <!-- Service rules and DNS are measured without a cluster. -->
+    <!-- Ingress and DNS are measured without a cluster. -->
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-node-network</artifactId>

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -22,16 +21,7 @@ public final class ClosedLoopLoad {
     }
 
     /** The throughput and latency of a load run. */
-    public record LoadResult(int clients, double perSecond, double p50Millis, double p99Millis) {
-
-        public String rate() {
-            return String.format(Locale.ROOT, "%.0f", perSecond);
-        }
-
-        public String latency() {
-            return String.format(Locale.ROOT, "%.2f / %.2f", p50Millis, p99Millis);
-        }
-    }
+    public record LoadResult(int clients, double perSecond, double p50Millis, double p99Millis) {}
 
     private ClosedLoopLoad() {}
 

@@ -2,36 +2,20 @@ package dev.kaptan.benchmarks;
 
 import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
 import dev.kaptan.benchmarks.etcd.PartitionBenchmark;
-import dev.kaptan.benchmarks.kubernetes.AdmissionCostBenchmark;
-import dev.kaptan.benchmarks.kubernetes.AdmissionPolicyBenchmark;
-import dev.kaptan.benchmarks.kubernetes.ApiThroughputBenchmark;
-import dev.kaptan.benchmarks.kubernetes.DeploymentSchedulingBenchmark;
-import dev.kaptan.benchmarks.kubernetes.IdleJobsBenchmark;
 import dev.kaptan.benchmarks.kubernetes.IdleWatchBenchmark;
-import dev.kaptan.benchmarks.kubernetes.NamespaceListBenchmark;
-import dev.kaptan.benchmarks.kubernetes.ObjectMemoryBenchmark;
-import dev.kaptan.benchmarks.kubernetes.OidcUserMemoryBenchmark;
-import dev.kaptan.benchmarks.kubernetes.OpenApiInterferenceBenchmark;
 import dev.kaptan.benchmarks.kubernetes.PodStartupBenchmark;
-import dev.kaptan.benchmarks.kubernetes.SecretEncryptionBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
-import dev.kaptan.benchmarks.network.ServiceRulesBenchmark;
-import dev.kaptan.benchmarks.network.ServiceTrafficBenchmark;
-import dev.kaptan.benchmarks.process.CliLatencyBenchmark;
 import dev.kaptan.benchmarks.process.IdleProcessBenchmark;
-import dev.kaptan.benchmarks.process.StartupBenchmark;
 import dev.kaptan.benchmarks.scheduler.SchedulerLoopBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.ComposeMemoryBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
-import dev.kaptan.benchmarks.servers.FirstUseBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeContainerBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
 import dev.kaptan.benchmarks.servers.VolumeSnapshotBenchmark;
-import dev.kaptan.benchmarks.testing.ExplorationBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
 import picocli.CommandLine;
@@ -52,33 +36,17 @@ import picocli.CommandLine.ScopeType;
             ScaleBenchmark.class,
             NodeContainerBenchmark.class,
             ComposeMemoryBenchmark.class,
-            DeploymentSchedulingBenchmark.class,
-            NamespaceListBenchmark.class,
-            ApiThroughputBenchmark.class,
             ApiServerComparisonBenchmark.class,
             IdleWatchBenchmark.class,
-            OpenApiInterferenceBenchmark.class,
-            ObjectMemoryBenchmark.class,
-            SecretEncryptionBenchmark.class,
-            AdmissionCostBenchmark.class,
-            AdmissionPolicyBenchmark.class,
-            OidcUserMemoryBenchmark.class,
-            IdleJobsBenchmark.class,
             PodStartupBenchmark.class,
             IdleProcessBenchmark.class,
-            StartupBenchmark.class,
-            FirstUseBenchmark.class,
             VolumeSnapshotBenchmark.class,
-            CliLatencyBenchmark.class,
             EtcdBenchmark.class,
             PartitionBenchmark.class,
             SchedulerLoopBenchmark.class,
             JunitStartupBenchmark.class,
-            ExplorationBenchmark.class,
             EnvtestStartupBenchmark.class,
-            ServiceRulesBenchmark.class,
             ServiceDnsBenchmark.class,
-            ServiceTrafficBenchmark.class,
             IngressProxyBenchmark.class
         })
 public final class Main {

@@ -12,14 +12,14 @@ import java.util.List;
 class MainTest {
     @Test
     void readsValuesAndKeepsDefaults() {
-        var api =
+        var etcd =
                 Main.commandLine()
-                        .parseArgs("api", "--seconds=7", "--clients=1,16")
+                        .parseArgs("etcd", "--seconds=7", "--clients=1,16")
                         .subcommand()
                         .commandSpec();
-        assertThat(api.findOption("--seconds").<Integer>getValue()).isEqualTo(7);
-        assertThat(api.findOption("--watchers").<Integer>getValue()).isEqualTo(100);
-        assertThat(api.findOption("--clients").<List<Integer>>getValue()).containsExactly(1, 16);
+        assertThat(etcd.findOption("--seconds").<Integer>getValue()).isEqualTo(7);
+        assertThat(etcd.findOption("--members").<Integer>getValue()).isEqualTo(1);
+        assertThat(etcd.findOption("--clients").<List<Integer>>getValue()).containsExactly(1, 16);
     }
 
     @ParameterizedTest

@@ -50,10 +50,6 @@ final class BenchmarkNamespace implements AutoCloseable {
         return "/apis/apps/v1/namespaces/" + name + "/" + rest;
     }
 
-    String batch(String rest) {
-        return "/apis/batch/v1/namespaces/" + name + "/" + rest;
-    }
-
     String name() {
         return name;
     }

@@ -33,13 +33,6 @@ public final class BenchmarkNodes implements AutoCloseable {
     private final SharedInformers informers;
     private final SimulatedNodes nodes;
 
-    /** Registers nodes that run their Pods. */
-    public static BenchmarkNodes running(KubernetesClient client, int count) {
-        var created = new BenchmarkNodes(client, count);
-        created.nodes.runPods();
-        return created.withHeartbeats();
-    }
-
     /** Registers nodes whose Pods stay Pending, which leaves the CPU to the control plane. */
     public static BenchmarkNodes passive(KubernetesClient client, int count) {
         var created = new BenchmarkNodes(client, count);

@@ -71,7 +71,10 @@ public final class IdleWatchBenchmark implements Benchmark {
                         "resident, MB");
         try (RawApiClient api = kubeconfig.connect();
                 var benchmarkNamespace = BenchmarkNamespace.create(api, "benchmark-watches")) {
-            var body = ApiThroughputBenchmark.configMap("read", "0");
+            var body =
+"""
+{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"read"}}\
+""";
             api.ignoringNotFoundOrConflict(
                     () -> api.post(benchmarkNamespace.core("configmaps"), body));
             String path = benchmarkNamespace.core("configmaps/read");

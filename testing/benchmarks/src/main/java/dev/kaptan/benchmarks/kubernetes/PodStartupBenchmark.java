@@ -11,7 +11,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,19 +56,6 @@ public final class PodStartupBenchmark implements Benchmark {
             }
         }
         return report(pods, parallel, MeasurementSample.of(ours), MeasurementSample.of(docker));
-    }
-
-    /** Starts Pods one after the other, and returns the median seconds until one is ready. */
-    public static double medianStart(Path kubeconfig, int pods, String image)
-            throws InterruptedException {
-        var seconds = new double[pods];
-        try (var api = RawApiClient.open(kubeconfig.toString());
-                var namespace = BenchmarkNamespace.create(api, "benchmark-pods")) {
-            for (int i = 0; i < pods; i++) {
-                seconds[i] = pods(api, namespace, 1, image, "pod-" + i);
-            }
-        }
-        return MeasurementSample.of(seconds).median();
     }
 
     private static BenchmarkReport report(

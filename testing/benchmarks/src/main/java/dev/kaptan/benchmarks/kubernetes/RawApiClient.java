@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -16,8 +15,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Sends raw HTTP requests to the API server of a kubeconfig and returns responses as text. */
 final class RawApiClient implements AutoCloseable {
-
-    static final String MERGE_PATCH = "application/merge-patch+json";
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
@@ -58,30 +55,6 @@ final class RawApiClient implements AutoCloseable {
         return send(builder(path).method("POST", "application/json", body).build());
     }
 
-    /**
-     * Sends a POST that impersonates the user {@code benchmark}.
-     *
-     * @param group the impersonated group, or empty for none
-     */
-    String postAs(String group, String path, String body) {
-        HttpRequest.Builder request =
-                builder(path)
-                        .method("POST", "application/json", body)
-                        .setHeader("Impersonate-User", "benchmark");
-        return send(
-                group.isEmpty()
-                        ? request.build()
-                        : request.setHeader("Impersonate-Group", group).build());
-    }
-
-    String patch(String path, String type, String body) {
-        return send(builder(path).method("PATCH", type, body).build());
-    }
-
-    String put(String path, String body) {
-        return send(builder(path).method("PUT", "application/json", body).build());
-    }
-
     String delete(String path) {
         return send(builder(path).method("DELETE", "application/json", "").build());
     }
@@ -95,12 +68,6 @@ final class RawApiClient implements AutoCloseable {
                 throw failedException;
             }
         }
-    }
-
-    /** Opens a watch and returns its response body. Closing the stream ends the watch. */
-    InputStream watch(String path) throws InterruptedException {
-        HttpRequest request = builder(path).forStreaming().build();
-        return await(request, InputStream.class).body();
     }
 
     private HttpRequest.Builder builder(String path) {

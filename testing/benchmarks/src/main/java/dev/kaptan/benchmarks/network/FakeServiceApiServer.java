@@ -14,22 +14,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A minimal API server with the lists and watches that a service proxy or DNS server needs. */
+/** A minimal API server with the lists and watches that a DNS server needs. */
 final class FakeServiceApiServer implements AutoCloseable {
 
     private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final List<OutputStream> sliceWatches = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private int version = 1;
 
     private FakeServiceApiServer(HttpServer server) {
         this.server = server;
@@ -99,21 +95,11 @@ final class FakeServiceApiServer implements AutoCloseable {
         exchange.sendResponseHeaders(200, 0);
         var body = exchange.getResponseBody();
         send(body, "BOOKMARK", bookmark);
-        if (exchange.getRequestURI().getPath().equals(SLICES)) {
-            sliceWatches.add(body);
-        }
+
         try {
             closed.await();
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Replaces a Service's first endpoint and notifies the EndpointSlice watchers. */
-    void replaceEndpoint(int service, String address) throws IOException {
-        var slice = SampleServices.slice(service, address, ++version);
-        for (var watch : sliceWatches) {
-            send(watch, "MODIFIED", slice);
         }
     }
 

@@ -1,36 +1,15 @@
 package dev.kaptan.benchmarks.network;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
-import dev.kaptan.network.proxy.PrivilegedHostAccess;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** A network namespace with its own nftables rules that acts as a host. Requires root. */
-public final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoCloseable {
-
-    private static final long TIMEOUT_SECONDS = 300;
+public final class NetworkNamespaceHost implements AutoCloseable {
 
     private final String name;
-    private final BlockingQueue<AppliedScript> changes = new LinkedBlockingQueue<>();
-
-    /**
-     * An nftables script that the kernel has accepted. {@code begun} and {@code ended} are the
-     * {@link System#nanoTime()} values before and after loading it.
-     */
-    record AppliedScript(String script, long begun, long ended) {
-
-        double seconds() {
-            return (ended - begun) / 1e9;
-        }
-    }
 
     /** Deletes the namespace on Ctrl-C. */
     private final Thread shutdownHook = new Thread(this::delete);
@@ -49,10 +28,6 @@ public final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoClo
         return host;
     }
 
-    String name() {
-        return name;
-    }
-
     /** Wraps a command so that it runs inside the namespace. */
     public List<String> inNamespace(List<String> command) {
         var whole = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
@@ -65,43 +40,7 @@ public final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoClo
         LocalCommandRunner.run(inNamespace(List.of("sh", "-ec", script)));
     }
 
-    @Override
-    public String runNft(String script) throws IOException, InterruptedException {
-        changes.add(load(script));
-        return "";
-    }
-
-    /** Loads an nftables script without recording it for {@link #await}. */
-    AppliedScript load(String script) throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        var nft =
-                new ProcessBuilder(inNamespace(List.of("nft", "-f", "-")))
-                        .redirectErrorStream(true)
-                        .start();
-        try (var input = nft.getOutputStream()) {
-            input.write(script.getBytes(UTF_8));
-        }
-        var output = new String(nft.getInputStream().readAllBytes(), UTF_8);
-        if (nft.waitFor() != 0) {
-            throw new IOException(output.lines().findFirst().orElse("nft failed"));
-        }
-        return new AppliedScript(script, begun, System.nanoTime());
-    }
-
-    /** Waits for the next applied nftables script that contains the text, skipping others. */
-    AppliedScript await(String text) throws InterruptedException {
-        while (true) {
-            var appliedScript = changes.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (appliedScript == null) {
-                throw new IllegalStateException("no rule contains " + text);
-            }
-            if (appliedScript.script().contains(text)) {
-                return appliedScript;
-            }
-        }
-    }
-
-    @Override
+    /** Runs a command inside the namespace, and returns whether it succeeded. */
     public boolean run(List<String> command) throws InterruptedException {
         try {
             LocalCommandRunner.run(inNamespace(command));
@@ -110,10 +49,6 @@ public final class NetworkNamespaceHost implements PrivilegedHostAccess, AutoClo
             return false;
         }
     }
-
-    /** Does nothing, so that the benchmark never changes the real host's kernel settings. */
-    @Override
-    public void setKernelFlag(Path file, boolean on) {}
 
     @Override
     public void close() {

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 record SampleServices(int count) {
 
     static final String POD_NETWORK = "198.18.0.0/16";
-    static final String SERVICE_NETWORK = "10.96.0.0/16";
     static final int PORT = 80;
     static final int TARGET_PORT = 8080;
     static final int ENDPOINTS = 2;
@@ -38,11 +37,6 @@ record SampleServices(int count) {
         return address("198.18", number * ENDPOINTS + index);
     }
 
-    /** Returns a Pod address that no sample Service uses initially. */
-    static String spareEndpoint(int number) {
-        return address("198.18", MAX_COUNT * ENDPOINTS + number);
-    }
-
     private static String address(String network, int number) {
         return network + "." + number / 250 + "." + (number % 250 + 1);
     }
@@ -65,7 +59,7 @@ record SampleServices(int count) {
     String slices() {
         return list(
                 IntStream.range(0, count)
-                        .mapToObj(number -> slice(number, endpoint(number, 0), 1))
+                        .mapToObj(number -> slice(number))
                         .collect(Collectors.joining(",")));
     }
 
@@ -92,18 +86,17 @@ record SampleServices(int count) {
     }
 
     /** Returns a Service's EndpointSlice as one line of JSON. */
-    static String slice(int number, String firstEndpoint, int version) {
+    private static String slice(int number) {
         return """
-        {"metadata":{"namespace":"%1$s","name":"web-%2$d-x","uid":"e%2$d","resourceVersion":"%3$d",\
+        {"metadata":{"namespace":"%1$s","name":"web-%2$d-x","uid":"e%2$d","resourceVersion":"1",\
         "labels":{"kubernetes.io/service-name":"web-%2$d"}},"addressType":"IPv4",\
-        "ports":[{"name":"http","protocol":"TCP","port":%4$d}],"endpoints":[%5$s,%6$s]}\
+        "ports":[{"name":"http","protocol":"TCP","port":%3$d}],"endpoints":[%4$s,%5$s]}\
         """
                 .formatted(
                         namespace(number),
                         number,
-                        version,
                         TARGET_PORT,
-                        ready(firstEndpoint, NODE),
+                        ready(endpoint(number, 0), NODE),
                         ready(endpoint(number, 1), "node-2"));
     }
 

@@ -1,7 +1,4 @@
-/**
- * Benchmarks the node agent's Pod networking: Service rules and DNS. Runs in network namespaces and
- * on loopback, and never changes the host's rules.
- */
+/** Benchmarks the node agent's Ingress proxy and DNS server. Never changes the host's rules. */
 @NullMarked
 package dev.kaptan.benchmarks.network;
 
