@@ -68,7 +68,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private void checkPorts(ClusterHandle cluster, DoctorReportPrinter diagnosis)
             throws IOException {
-        var config = new ConfigFile(cluster.directory()).readAnyFormat();
+        var config = new ConfigFile(cluster.directory()).readIfMarked();
         var options =
                 new ClusterOptions(
                         cluster.directory(),

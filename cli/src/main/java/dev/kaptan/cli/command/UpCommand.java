@@ -76,7 +76,7 @@ final class UpCommand implements Callable<Integer> {
         // An existing cluster has chosen its place.
         return cluster.exists()
                 ? null
-                : new ConfigFile(cluster.directory()).readAnyFormat().get(ClusterSetting.ENGINE);
+                : new ConfigFile(cluster.directory()).readIfMarked().get(ClusterSetting.ENGINE);
     }
 
     private int upInContainer(ClusterHandle cluster, String engine)

@@ -49,7 +49,7 @@ public record DoctorChecks(
 
     /** A running cluster stays Ready when the host loses the address, but exec and logs fail. */
     private void checkAdvertiseAddress() throws IOException {
-        var config = new ConfigFile(cluster.directory()).readAnyFormat();
+        var config = new ConfigFile(cluster.directory()).readIfMarked();
         AdvertiseAddressChecker.problem(config.get(ClusterSetting.APISERVER_ADVERTISE_ADDRESS))
                 .ifPresent(diagnosis::problem);
     }

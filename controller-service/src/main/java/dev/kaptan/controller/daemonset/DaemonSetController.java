@@ -12,7 +12,6 @@ import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.controller.revisions.ControllerRevisionHistory;
-import dev.kaptan.controller.revisions.ControllerRevisions;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.EventType;
@@ -125,16 +124,13 @@ public final class DaemonSetController implements ControlLoop {
         return wait == null ? ReconcileResult.done() : ReconcileResult.requeueAfter(wait);
     }
 
-    /**
-     * Adds the hash label to a revision that lacks it. Earlier releases of Kaptan wrote the hash
-     * under the label of StatefulSets; the value is kept, because the Pods have it.
-     */
+    /** Labels a revision that lacks the hash with its name, as upstream does. */
     private ControllerRevision withHashLabel(ControllerRevision revision) {
         var labels = revision.getMetadata().getLabels();
         if (labels.containsKey(DaemonPodFactory.HASH)) {
             return revision;
         }
-        var hash = labels.getOrDefault(ControllerRevisions.HASH, revision.getMetadata().getName());
+        var hash = revision.getMetadata().getName();
         return context.client()
                 .resource(
                         revision.edit()

@@ -55,8 +55,7 @@ public final class NodeDirectoryClient {
      */
     public @Nullable String populate(NodeDirectoryRef volume, DataSource dataSource)
             throws InterruptedException {
-        // Use the /content path: on the plain path, older agents would ignore the source and create
-        // an empty directory.
+
         var from = dataSource.snapshot() ? "/content?snapshot=" : "/content?volume=";
         var response = send("PUT", VOLUMES, volume, from + dataSource.directory().name());
         return isReady(response, volume) ? String.valueOf(response.get("path")) : null;
@@ -95,13 +94,13 @@ public final class NodeDirectoryClient {
         var response = send("DELETE", SNAPSHOTS, snapshot, "");
     }
 
-    /** Returns the response's {@code ready} field. Fails if an older agent omitted it. */
+    /** Returns the response's {@code ready} field. */
     private static boolean isReady(Map<?, ?> response, NodeDirectoryRef directory) {
         if (response.get("ready") instanceof Boolean ready) {
             return ready;
         }
         throw new IllegalStateException(
-                "node " + directory.node() + " runs an older agent that cannot copy volumes");
+                "node " + directory.node() + " did not report whether the copy is ready");
     }
 
     private Map<?, ?> send(String method, String kind, NodeDirectoryRef directory, String query)

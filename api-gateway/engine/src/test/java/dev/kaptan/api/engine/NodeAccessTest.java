@@ -328,18 +328,4 @@ class NodeAccessTest {
                         "serviceaccounts \"sa\" is forbidden: node requested token not bound to a"
                                 + " pod");
     }
-
-    @Test
-    void removesLegacyRoleGrantsToAllNodes() throws Exception {
-        var path = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:node";
-        var nodes =
-                "{\"apiGroup\":\"rbac.authorization.k8s.io\",\"kind\":\"Group\",\"name\":\"%s\"}";
-        var subjects = nodes.formatted("system:nodes") + "," + nodes.formatted("mine");
-        cluster.merge(path, "{\"subjects\":[" + subjects + "]}");
-        try (var restarted = new TestServer(java.time.Clock.systemUTC(), cluster.store)) {
-            assertThat(restarted.get(path).path("subjects").valueStream())
-                    .extracting(subject -> Json.text(subject, "name"))
-                    .containsExactly("mine");
-        }
-    }
 }

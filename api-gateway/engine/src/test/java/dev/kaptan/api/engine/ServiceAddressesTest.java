@@ -4,8 +4,6 @@ import static dev.kaptan.api.engine.TestServer.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
 import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
@@ -115,29 +113,18 @@ class ServiceAddressesTest {
         assertThat(createService("d", "")).startsWith("172.21.0.");
     }
 
-    /** IPs allocated by the previous version stay allocated and get IPAddress objects. */
+    /** The repair at startup keeps the IP of a Service allocated. */
     @Test
-    void createsIpAddressesForUpgradedClusters() {
+    void recreatesALostIpAddress() {
         String ip = createService("web", "");
         String key = "/registry/ipaddresses/" + ip;
         cluster.store.delete(key, cluster.store.get(key).modRevision());
-        claim(ip, "default/web");
-        claim("10.96.0.77", "default/made-by-an-earlier-server-just-now");
 
         try (var next = new TestServer(Clock.systemUTC(), cluster.store)) {
             assertThat(next.get(ADDRESSES + "/" + ip).toString()).contains("\"web\"");
-            assertThat(
-                            next.failure(call("POST", SERVICES, service("b", "10.96.0.77")))
-                                    .getMessage())
+            assertThat(next.failure(call("POST", SERVICES, service("b", ip))).getMessage())
                     .contains("provided IP is already allocated");
-            next.post(SERVICES, service("c", "10.96.0.78"));
-            assertThat(cluster.store.get("/registry/ranges/serviceips/10.96.0.78")).isNotNull();
         }
-    }
-
-    private void claim(String ip, String owner) {
-        var value = "{\"owner\":\"%s\",\"since\":\"2026-01-01T00:00:00Z\"}".formatted(owner);
-        cluster.store.put("/registry/ranges/serviceips/" + ip, value.getBytes(UTF_8), 0);
     }
 
     /** The failing request allocated the IP, and the successful one uses it. */

@@ -92,7 +92,7 @@ public record NamedClusterInitializer(Path dataDirectory) {
     /** Returns another cluster's ports; empty if its directory is corrupt or unreadable. */
     private static List<Integer> portsOf(Path directory) {
         try {
-            var config = new ConfigFile(directory).readAnyFormat();
+            var config = new ConfigFile(directory).readIfMarked();
             return List.of(
                     config.number(ClusterSetting.PORT), config.number(ClusterSetting.STATE_PORT));
         } catch (IOException | IllegalArgumentException unreadable) {

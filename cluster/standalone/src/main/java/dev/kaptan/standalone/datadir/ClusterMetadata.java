@@ -51,20 +51,15 @@ public record ClusterMetadata(
     private static final String HEADER = "# Written by Kaptan. The options are in config.yaml.\n";
 
     /**
-     * Reads the metadata of a data directory of any supported format.
+     * Reads the metadata of a data directory; every value is null if there is no file.
      *
      * @throws StartupException if it is unreadable or malformed
      */
     public static ClusterMetadata read(Path dataDirectory) {
         var file = dataDirectory.resolve(NAME);
         try {
-            // Read the legacy files first: a concurrent migration writes metadata.yaml and then
-            // deletes them.
-            var earlier =
-                    DataDirectoryMarker.isCurrent(dataDirectory)
-                            ? EMPTY
-                            : new LegacyDataDirectory(dataDirectory).metadata();
-            return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : earlier;
+
+            return Files.exists(file) ? parse(FlatYaml.parse(Files.readString(file))) : EMPTY;
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new StartupException(
                     "cannot read %s: %s; restore it, or delete it before a reset or restore"
@@ -107,7 +102,7 @@ public record ClusterMetadata(
                 values.get("pod-cidr"));
     }
 
-    void write(Path dataDirectory) throws IOException {
+    private void write(Path dataDirectory) throws IOException {
         var values = new LinkedHashMap<String, @Nullable Object>();
         values.put("name", name);
         values.put("engine", engine);

@@ -15,7 +15,7 @@ public record ConfigFile(Path dataDirectory) {
 
     static final String NAME = "config.yaml";
 
-    static final String HEADER = "# Options of this Kaptan cluster.";
+    private static final String HEADER = "# Options of this Kaptan cluster.";
 
     private Path path() {
         return dataDirectory.resolve(NAME);
@@ -43,11 +43,9 @@ public record ConfigFile(Path dataDirectory) {
         }
     }
 
-    /** Like {@link #read}, but also supports the legacy directory format, without migrating it. */
-    public ClusterConfig readAnyFormat() throws IOException {
-        return DataDirectoryMarker.isMarked(dataDirectory)
-                ? read()
-                : new LegacyDataDirectory(dataDirectory).config();
+    /** Like {@link #read}, but ignores a file in a directory that is not yet Kaptan's. */
+    public ClusterConfig readIfMarked() throws IOException {
+        return DataDirectoryMarker.isMarked(dataDirectory) ? read() : ClusterConfig.DEFAULTS;
     }
 
     private static ClusterSetting setting(String key) {

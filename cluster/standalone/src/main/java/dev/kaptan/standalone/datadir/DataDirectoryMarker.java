@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 
 /**
  * The marker file that identifies a data directory and records its format version. Commands never
@@ -18,21 +17,15 @@ public final class DataDirectoryMarker {
 
     static final String MARKER = "kaptan-format";
 
-    /**
-     * The first directory format with a marker file. It spread the {@link ClusterMetadata} over
-     * several files.
-     */
-    static final String FIRST_VERSION = "1";
-
     private static final String VERSION = "2";
 
     private DataDirectoryMarker() {}
 
     /**
      * Ensures that the directory is a Kaptan data directory and private to its owner. A missing or
-     * empty directory is initialized, and one in a legacy format is migrated.
+     * empty directory is initialized.
      *
-     * @throws IllegalArgumentException if it contains unrelated files or has a newer format; it is
+     * @throws IllegalArgumentException if it contains unrelated files or has another format; it is
      *     then not modified
      * @throws IOException if it is not writable
      */
@@ -42,17 +35,8 @@ public final class DataDirectoryMarker {
         }
         DurableFiles.createDirectories(directory);
         if (!isMarked(directory)) {
-            var legacy = new LegacyDataDirectory(directory);
-            if (legacy.isRecognized()) {
-                legacy.migrate();
-            } else {
-                requireUnused(directory);
-                mark(directory, VERSION);
-            }
-        }
-        if (!isCurrent(directory)) {
-            new LegacyDataDirectory(directory).migrateMetadata();
-            mark(directory, VERSION);
+            requireUnused(directory);
+            DurableFiles.write(directory.resolve(MARKER), VERSION + "\n");
         }
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
@@ -65,7 +49,7 @@ public final class DataDirectoryMarker {
      * @return false if the directory is missing or empty
      */
     public static boolean claimExisting(Path directory) throws IOException {
-        if (!isMarked(directory) && !new LegacyDataDirectory(directory).isRecognized()) {
+        if (!isMarked(directory)) {
             requireUnused(directory);
             return false;
         }
@@ -88,23 +72,14 @@ public final class DataDirectoryMarker {
      * @throws IllegalArgumentException if it does not
      */
     public static void requireSupported(Path directory) throws IOException {
-        var version = version(directory);
-        // Accept an empty version, which earlier builds left if they were interrupted.
-        if (!List.of("", FIRST_VERSION, VERSION).contains(version)) {
+        var marker = directory.resolve(MARKER);
+        var version = Files.exists(marker) ? Files.readString(marker).strip() : VERSION;
+        if (!version.equals(VERSION)) {
             throw new IllegalArgumentException(
                     ("the data directory %s has format %s, and this build supports format %s: use"
-                         + " the newer Kaptan that wrote it, or choose another --data-dir")
+                                    + " the Kaptan that wrote it, or choose another --data-dir")
                             .formatted(directory, version.lines().findFirst().orElse(""), VERSION));
         }
-    }
-
-    static boolean isCurrent(Path directory) throws IOException {
-        return version(directory).equals(VERSION);
-    }
-
-    private static String version(Path directory) throws IOException {
-        var marker = directory.resolve(MARKER);
-        return Files.exists(marker) ? Files.readString(marker).strip() : "";
     }
 
     /** Returns the error message for a data directory that is not writable. */
@@ -126,9 +101,5 @@ public final class DataDirectoryMarker {
                          + " nothing in it was changed: choose a new or empty --data-dir")
                             .formatted(directory, others.getFirst()));
         }
-    }
-
-    static void mark(Path directory, String version) throws IOException {
-        DurableFiles.write(directory.resolve(MARKER), version + "\n");
     }
 }

@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * Finds a cluster's processes, including those of earlier builds, through their pid files. Because
- * pids are reused, a process matches only if its command line names the data directory.
+ * Finds a cluster's processes through their pid files. Because pids are reused, a process matches
+ * only if its command line names the data directory.
  */
 record ClusterProcessFinder(DataDirectoryLayout layout) {
 
-    private static final String PACKAGE = " dev\\.kaptan\\.(?:cli|standalone)\\.";
+    private static final String PACKAGE = " dev\\.kaptan\\.cli\\.";
 
     /** Returns the cluster's JVM, or null. */
     @Nullable ProcessHandle cluster() {
         return find(
                 layout.clusterPid(),
-                "Main (?:run|node|store|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
+                "Main (?:run|node|run-store) --data-dir (.+?)(?: --[a-z].*)?$");
     }
 
     /**
@@ -30,7 +30,7 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
     @Nullable ProcessHandle supervisor() {
         return find(
                 layout.supervisorPid(),
-                "supervisor\\.SupervisorMain (.+?) (?:run|node|store|run-store) --");
+                "supervisor\\.SupervisorMain (.+?) (?:run|node|run-store) --");
     }
 
     static ClusterProcessRole roleOf(ProcessHandle cluster) {
@@ -39,7 +39,7 @@ record ClusterProcessFinder(DataDirectoryLayout layout) {
                         .matcher(cluster.info().commandLine().orElse(""));
         return switch (command.find() ? command.group(1) : "") {
             case "node" -> ClusterProcessRole.NODE;
-            case "store", "run-store" -> ClusterProcessRole.STORE;
+            case "run-store" -> ClusterProcessRole.STORE;
             default -> ClusterProcessRole.CLUSTER;
         };
     }

@@ -48,7 +48,7 @@ public record ClusterRootKeys(Path dataDirectory) {
         return new DataDirectoryLayout(dataDirectory).pki().resolve(name);
     }
 
-    /** An empty file counts as missing, because a power failure left those in earlier builds. */
+    /** An empty file counts as missing. */
     private boolean isMissing(String name) {
         return file(name).toFile().length() == 0;
     }

@@ -35,7 +35,7 @@ public record LocalStoreMemberRemover(Path dataDirectory, Duration timeout) {
         }
         // Contact the local member too: the saved list lacks members that joined since the last
         // start.
-        int port = new ConfigFile(dataDirectory).readAnyFormat().number(ClusterSetting.STATE_PORT);
+        int port = new ConfigFile(dataDirectory).readIfMarked().number(ClusterSetting.STATE_PORT);
         var uris = new ArrayList<URI>();
         uris.add(URI.create("https://" + ClusterOptions.LOOPBACK + ":" + port));
         uris.addAll(plane.others());

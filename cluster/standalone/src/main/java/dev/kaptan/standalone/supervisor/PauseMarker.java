@@ -15,14 +15,10 @@ public record PauseMarker(DataDirectoryLayout layout) {
         return Files.exists(layout.paused());
     }
 
-    /**
-     * Returns whether the marker file contains this process's pid. An empty file, as earlier builds
-     * wrote, matches any process.
-     */
+    /** Returns whether the marker file contains this process's pid. */
     public boolean isPaused(ProcessHandle process) {
         try {
-            var pid = Files.readString(layout.paused());
-            return pid.isEmpty() || pid.equals(Long.toString(process.pid()));
+            return Files.readString(layout.paused()).equals(Long.toString(process.pid()));
         } catch (IOException missing) {
             return false;
         }

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,10 +57,9 @@ class ClusterStopperTest {
         process.destroyForcibly();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {JvmCommandLineBuilder.MAIN_CLASS, "dev.kaptan." + "standalone.Main"})
-    void stopsAClusterOfThisOrAnEarlierBuildThatHasNoSupervisor(String mainClass) throws Exception {
-        start("", mainClass, cluster().directory().resolve("."));
+    @Test
+    void stopsAClusterThatHasNoSupervisor() throws Exception {
+        start("", JvmCommandLineBuilder.MAIN_CLASS, cluster().directory().resolve("."));
         assertThat(cluster().state().phase()).isEqualTo(ClusterState.Phase.RUNNING);
         assertThat(new ClusterStopper(cluster()).stop(events::add)).isTrue();
         assertThat(process.waitFor()).isEqualTo(143);

@@ -24,7 +24,7 @@ public final class SpringApplicationFactory {
         application.setRegisterShutdownHook(false);
         application.setLogStartupInfo(false);
         application.setDefaultProperties(defaults(service, listen));
-        application.addInitializers(context -> RenamedProperties.addTo(context.getEnvironment()));
+
         return application;
     }
 

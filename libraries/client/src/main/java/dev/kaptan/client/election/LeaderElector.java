@@ -67,11 +67,6 @@ public final class LeaderElector implements Runnable {
         this.election = new LeaseElectionState(settings);
     }
 
-    /** Returns whether this process is the leader. */
-    public boolean isLeader() {
-        return leading;
-    }
-
     /** Takes part in the election until the thread is interrupted, then releases the Lease. */
     @Override
     public void run() {

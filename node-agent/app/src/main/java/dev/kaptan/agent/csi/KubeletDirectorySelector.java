@@ -32,11 +32,7 @@ public final class KubeletDirectorySelector {
         var usual = absolute(data.resolve("kubelet"));
         var chosen = desired == null ? usual : absolute(desired);
         var noted = readRecorded(data);
-        var before = noted == null ? usual : noted;
-        // Keep the previous directory while it has volumes. Older agents did not record their
-        // directory; in that case, prefer the configured one if it has volumes.
-        boolean stays = hasVolumes(before) && (noted != null || !hasVolumes(chosen));
-        var place = stays ? before : chosen;
+        var place = noted != null && hasVolumes(noted) ? noted : chosen;
         if (!place.equals(chosen)) {
             LOG.warn(
                     "Drivers have mounted volumes in {}: the node keeps this directory and switches"

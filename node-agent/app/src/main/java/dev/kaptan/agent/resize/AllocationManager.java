@@ -157,10 +157,7 @@ public final class AllocationManager {
                 .reduce(ComputeResourceAmounts.NONE, ComputeResourceAmounts::plus);
     }
 
-    /**
-     * Returns a container's current resources, or null if an older agent created it without
-     * recording them.
-     */
+    /** Returns a container's current resources, or null if they were not recorded. */
     public @Nullable ResizableResources size(Container container) {
         var applied = allocation(container.pod().uid()).applied().get(container.id());
         var label = container.labels().get(ContainerLabels.SIZE);

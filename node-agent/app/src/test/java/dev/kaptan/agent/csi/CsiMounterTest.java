@@ -237,16 +237,6 @@ class CsiMounterTest {
     }
 
     @Test
-    void findsVolumesWithoutARecordedDirectory() throws Exception {
-        volumes.publish(claimed(TestPods.UID, "h"), null);
-        var other = directory.resolve("other");
-        assertThat(KubeletDirectorySelector.select(directory, other).contains(world.root)).isTrue();
-        var data = directory.resolve("agent");
-        assertThat(KubeletDirectorySelector.select(data, world.root).contains(world.root)).isTrue();
-        assertThat(KubeletDirectorySelector.select(data, null).contains(world.root)).isTrue();
-    }
-
-    @Test
     void cleansUpAfterAFailedDriverCall() throws Exception {
         driver.failOn(NodePublishVolumeRequest.class, Status.INTERNAL.withDescription("no luck"));
         assertThatThrownBy(() -> volumes.publish(claimed(TestPods.UID, "h"), null))

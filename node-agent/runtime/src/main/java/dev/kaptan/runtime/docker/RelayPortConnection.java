@@ -78,10 +78,7 @@ final class RelayPortConnection implements PortConnection {
         return switch (exitCode) {
             case 0 -> null;
             case 1 -> errorMessage("connect: connection refused");
-            case 126, 127 ->
-                    errorMessage(
-                            "the Pod was started by an earlier version of Kaptan; start it again to"
-                                    + " forward its ports");
+
             default -> errorMessage("the connection ended with " + exitCode);
         };
     }

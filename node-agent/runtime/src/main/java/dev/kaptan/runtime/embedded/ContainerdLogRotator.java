@@ -1,7 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ final class ContainerdLogRotator {
 
     private final Path file;
     private final long limit;
-    private long rotatedAt;
 
     ContainerdLogRotator(Path file) {
         this(file, DEFAULT_LIMIT);
@@ -35,20 +33,8 @@ final class ContainerdLogRotator {
     }
 
     void rotateIfFull() throws IOException {
-        long size = file.toFile().length();
-        if (size > limit && size > holeLength() + limit) {
+        if (file.toFile().length() > limit) {
             rotate();
-        }
-    }
-
-    /**
-     * Returns the length of the run of zero bytes at the start of a truncated log, or 0. The run
-     * appears if containerd's log is not in append mode, as in earlier Kaptan versions.
-     */
-    private long holeLength() throws IOException {
-        try (var log = FileChannel.open(file)) {
-            var first = ByteBuffer.allocate(1);
-            return log.read(first) == 1 && first.get(0) == 0 ? rotatedAt : 0;
         }
     }
 
@@ -61,10 +47,10 @@ final class ContainerdLogRotator {
             return;
         }
         try (var log = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            rotatedAt = log.size();
+
             try (var older =
                     Files.newOutputStream(file.resolveSibling(file.getFileName() + ".1"))) {
-                Channels.newInputStream(log.position(Math.max(0, rotatedAt - limit)))
+                Channels.newInputStream(log.position(Math.max(0, log.size() - limit)))
                         .transferTo(older);
             } finally {
                 log.truncate(0); // truncates even if the copy fails on a full disk

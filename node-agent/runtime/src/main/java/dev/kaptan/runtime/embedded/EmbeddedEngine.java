@@ -6,8 +6,6 @@ import dev.kaptan.runtime.adapter.ProcessResult;
 import dev.kaptan.runtime.cri.CriSettings;
 import dev.kaptan.runtime.cri.network.CniSettings;
 import dev.kaptan.runtime.embedded.ContainerdConfig.Snapshotter;
-import dev.kaptan.runtime.host.FileTrees;
-import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.host.HostNetworks;
 import dev.kaptan.runtime.host.PrivateDirectories;
 import dev.kaptan.runtime.kernel.OomScores;
@@ -143,7 +141,6 @@ public final class EmbeddedEngine {
             PrivateDirectories.restrict(files.directory());
             var engineBinaries = new EngineInstaller(settings, progress).programs();
             prepare(engineBinaries);
-            removeUnusedLegacyState();
             var snapshotter = OverlaySupportCheck.detectSnapshotter(files.directory());
             var config =
                     RegistryEnvironment.of(System.getenv()).fingerprintComment()
@@ -185,16 +182,6 @@ public final class EmbeddedEngine {
         new RegistryHostsWriter(settings.registries()).write(files.registries());
         link(files.iptables(), engineBinaries.iptables());
         link(files.ctr(), engineBinaries.ctr());
-    }
-
-    /** Without containerd and its shims, as after a reboot, the state describes nothing. */
-    private void removeUnusedLegacyState() throws IOException {
-        if (Files.exists(files.legacyState())
-                && process.find().isEmpty()
-                && process.shims().isEmpty()) {
-            HostMounts.detachBelow(files.legacyState());
-            FileTrees.delete(files.legacyState());
-        }
     }
 
     private static void link(Path link, Path target) throws IOException {

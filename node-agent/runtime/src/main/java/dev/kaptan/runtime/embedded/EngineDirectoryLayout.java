@@ -4,7 +4,6 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -88,16 +87,10 @@ record EngineDirectoryLayout(Path directory) {
 
     /**
      * Returns the directory in which containerd mounts root file systems. It is outside the private
-     * data directory, because the unprivileged root of a user namespace must reach it. An engine
-     * that already has it inside keeps it there, or it would lose its running containers.
+     * data directory, because the unprivileged root of a user namespace must reach it.
      */
     Path state() {
-        return Files.isDirectory(legacyState()) ? legacyState() : Path.of("/run", bridge());
-    }
-
-    /** Returns where earlier builds kept the {@link #state}. */
-    Path legacyState() {
-        return directory.resolve("state");
+        return Path.of("/run", bridge());
     }
 
     Path runc() {

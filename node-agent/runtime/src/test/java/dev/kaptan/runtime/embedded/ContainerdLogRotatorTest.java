@@ -29,20 +29,4 @@ class ContainerdLogRotatorTest {
         assertThat(file).hasContent("a");
         assertThat(directory.resolve("log.1")).hasContent("23456789");
     }
-
-    @Test
-    void aWriterThatDoesNotAppendIsNotRotatedAtEveryCheck() throws IOException {
-        var file = directory.resolve("log");
-        var log = new ContainerdLogRotator(file, 8);
-        try (var writer = new FileOutputStream(file.toFile())) {
-            writer.write("123456789".getBytes());
-            log.rotateIfFull();
-            writer.write('a');
-            log.rotateIfFull();
-            assertThat(directory.resolve("log.1")).hasContent("23456789");
-            writer.write("bcdefghi".getBytes());
-            log.rotateIfFull();
-            assertThat(directory.resolve("log.1")).hasContent("bcdefghi");
-        }
-    }
 }

@@ -96,22 +96,6 @@ class EmbeddedEngineIT {
     }
 
     @Test
-    void movesTheStateOfAnEarlierBuildOnlyWhileNothingUsesIt() throws Exception {
-        var files = new EngineDirectoryLayout(engineDirectory());
-        var engine = engine("node-1");
-        engine.start(line -> {});
-        var current = files.state();
-        Files.createDirectory(files.legacyState());
-        engine.start(line -> {});
-        assertThat(files.legacyState()).isNotEmptyDirectory();
-
-        engine.stop();
-        engine.start(line -> {});
-        assertThat(files.legacyState()).doesNotExist();
-        assertThat(files.config()).content().contains(current.toString());
-    }
-
-    @Test
     void runsAHelloPodThatOutlivesTheEngine() throws Exception {
         runHelloPodAndRemove(engine("node-1"));
     }

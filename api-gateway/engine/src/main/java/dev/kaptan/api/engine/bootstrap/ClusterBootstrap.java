@@ -196,29 +196,13 @@ public final class ClusterBootstrap {
                         rbac("clusterroles", defaults.clusterRoles(), rules),
                         rbac("clusterrolebindings", defaults.clusterRoleBindings(), subjects),
                         rbac("roles", defaults.roles(), rules),
-                        rbac("rolebindings", defaults.roleBindings(), subjects),
-                        retire(defaults.retired()))
+                        rbac("rolebindings", defaults.roleBindings(), subjects))
                 .flatMap(steps -> steps);
     }
 
     private Stream<Runnable> rbac(
             String plural, List<ObjectNode> desired, BinaryOperator<ObjectNode> merge) {
         return desired.stream().map(each -> () -> reconcile(RBAC, "v1", plural, each, merge));
-    }
-
-    private Stream<Runnable> retire(List<String> names) {
-        return Stream.of("clusterroles", "clusterrolebindings")
-                .map(plural -> resources.require(RBAC, "v1", plural))
-                .flatMap(resource -> names.stream().map(name -> () -> retire(resource, name)));
-    }
-
-    private static void retire(ServedResource resource, String name) {
-        String key = resource.key("", name);
-        var known = resource.readCached(key);
-        if (known != null && RbacDefaults.isAutoUpdated(known.object())) {
-            // Ignores a conflict, which means that another server has already deleted the object.
-            resource.delete(key, known.object(), known.revision());
-        }
     }
 
     private Stream<Runnable> flowControl() {

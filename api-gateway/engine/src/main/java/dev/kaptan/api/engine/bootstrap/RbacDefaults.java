@@ -11,7 +11,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The default roles and bindings, read from the {@code rbac.yaml} class path resource. */
@@ -21,9 +20,6 @@ final class RbacDefaults {
     private static final String AGGREGATE_LABEL = API + "/aggregate-to-";
     private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
     private static final String CONTROLLER_PREFIX = "system:controller:";
-    private static final String CONTROLLER_USER = "system:kube-controller-manager";
-
-    private static final Set<String> NODE_BINDINGS = Set.of("system:node", "system:node-proxier");
 
     private static final List<PolicyRule> EVENTS =
             Stream.of("", "events.k8s.io")
@@ -120,14 +116,6 @@ final class RbacDefaults {
         return bindings;
     }
 
-    /** Returns the names of obsolete ClusterRoles and bindings that earlier versions created. */
-    List<String> retired() {
-        return document.path("retiredControllerRoles")
-                .valueStream()
-                .map(name -> CONTROLLER_PREFIX + name.asString())
-                .toList();
-    }
-
     private static ObjectNode ofController(ObjectNode entry) {
         String account = Json.text(entry, "name");
         String role = CONTROLLER_PREFIX + account;
@@ -195,28 +183,7 @@ final class RbacDefaults {
 
     /** Adds the missing default subjects to the {@code existing} binding in place. */
     static ObjectNode withMissingSubjects(ObjectNode existing, ObjectNode desired) {
-        return withoutLegacySubjects(withMissing("subjects", existing, desired));
-    }
-
-    /**
-     * Removes two subjects that earlier Kaptan versions bound. One is {@code system:nodes}, which
-     * could read all Secrets and request all tokens before the Node authorizer existed. The other
-     * is the user that all controllers shared.
-     */
-    private static ObjectNode withoutLegacySubjects(ObjectNode binding) {
-        String name = Json.text(binding, "metadata", "name");
-        if (NODE_BINDINGS.contains(name)) {
-            remove(binding, "system:nodes");
-        } else if (name.startsWith(CONTROLLER_PREFIX) && isAutoUpdated(binding)) {
-            remove(binding, CONTROLLER_USER);
-        }
-        return binding;
-    }
-
-    private static void remove(ObjectNode binding, String subject) {
-        if (binding.get("subjects") instanceof ArrayNode subjects) {
-            subjects.removeIf(each -> Json.text(each, "name").equals(subject));
-        }
+        return withMissing("subjects", existing, desired);
     }
 
     /**

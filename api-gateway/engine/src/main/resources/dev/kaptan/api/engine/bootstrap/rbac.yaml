@@ -536,8 +536,7 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [patch]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [create]}
   - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotcontents, volumesnapshots], verbs: [get]}
-# From earlier builds, which ran all controllers as one user. Deleted if found.
-retiredControllerRoles: [dns-service-controller, gateway-controller, ingress-controller, node-ipam-controller, serving-certificate-approver, snapshot-controller]
+
 # Namespaced roles and their bindings. Accounts are ServiceAccounts in kube-system.
 roles:
 - name: extension-apiserver-authentication-reader

@@ -95,11 +95,6 @@ public final class ObjectValidation {
         return without(causes, kind.strategy().validateCreate(old));
     }
 
-    /** Validates a status update and discards the warnings. */
-    public static List<Cause> validateStatusUpdate(Kind kind, ObjectNode object, ObjectNode old) {
-        return validateStatusUpdate(kind, object, old, warnings -> {});
-    }
-
     /**
      * Validates a status update. Reports the CEL rules that unchanged values violate to {@code
      * warn}.

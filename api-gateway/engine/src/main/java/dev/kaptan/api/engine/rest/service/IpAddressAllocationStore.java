@@ -26,17 +26,12 @@ final class IpAddressAllocationStore implements AllocationStore {
     private static final String SERVICES = "services";
 
     private final ServedResource addresses;
-    private final LegacyIpAllocations legacy;
     private final Clock clock;
     private final RandomGenerator random;
 
-    IpAddressAllocationStore(
-            ServedResource addresses,
-            LegacyIpAllocations legacy,
-            Clock clock,
-            RandomGenerator random) {
+    IpAddressAllocationStore(ServedResource addresses, Clock clock, RandomGenerator random) {
+
         this.addresses = addresses;
-        this.legacy = legacy;
         this.clock = clock;
         this.random = random;
     }
@@ -44,13 +39,7 @@ final class IpAddressAllocationStore implements AllocationStore {
     @Override
     public AllocationOutcome allocate(String ip, String owner) {
         return switch (addresses.write(key(ip), object(ip, owner), 0)) {
-            case ConditionalWriteResult.Done(StoredObject done) -> {
-                if (legacy.allocate(ip, owner)) {
-                    yield AllocationOutcome.ALLOCATED;
-                }
-                release(claim(done.object(), done.revision()));
-                yield AllocationOutcome.UNAVAILABLE;
-            }
+            case ConditionalWriteResult.Done done -> AllocationOutcome.ALLOCATED;
             case ConditionalWriteResult.Conflict(@Nullable StoredObject current) ->
                     current != null && owner(current.object()).equals(owner)
                             ? AllocationOutcome.ALREADY_HELD
@@ -79,7 +68,6 @@ final class IpAddressAllocationStore implements AllocationStore {
     @Override
     public void release(Allocation allocation) {
         addresses.delete(key(allocation.value()), Json.object(), allocation.revision());
-        legacy.release(allocation.value(), allocation.owner());
     }
 
     @Override

@@ -60,10 +60,6 @@ final class KeyValueAllocationStore implements AllocationStore {
         return allocationStore;
     }
 
-    boolean isEmpty() {
-        return store.list(prefix, null, 1, 0).entries().isEmpty();
-    }
-
     private Allocation claim(Entry entry) {
         ObjectNode claim = Json.parseObject(entry.value());
         return new Allocation(

@@ -32,7 +32,6 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     private static final String NETWORKING = "networking.k8s.io";
 
     private final ServedResource services;
-    private final LegacyIpAllocations legacy;
     private final IpAddressAllocationStore addresses;
     private final AllocationStore nodePorts;
     private final ServiceRanges ranges;
@@ -60,13 +59,10 @@ public final class ServiceAllocator implements IpAndPortAllocator {
             Clock clock,
             RandomGenerator random) {
         this.services = resources.require("", "v1", "services");
-        this.legacy =
-                new LegacyIpAllocations(
-                        new KeyValueAllocationStore(store, "/registry/ranges/serviceips/", clock),
-                        clock);
+
         this.addresses =
                 new IpAddressAllocationStore(
-                        resources.require(NETWORKING, "v1", "ipaddresses"), legacy, clock, random);
+                        resources.require(NETWORKING, "v1", "ipaddresses"), clock, random);
         this.nodePorts =
                 new KeyValueAllocationStore(store, "/registry/ranges/servicenodeports/", clock);
         this.ranges = new ServiceRanges(range, resources.require(NETWORKING, "v1", "servicecidrs"));
@@ -356,13 +352,12 @@ public final class ServiceAllocator implements IpAndPortAllocator {
     }
 
     /**
-     * Repairs differences between allocations and Services that a crash or an upgrade left behind.
-     * Does nothing if it ran in the last few minutes.
+     * Repairs differences between allocations and Services that a crash left behind. Does nothing
+     * if it ran in the last few minutes.
      */
     public void repair() {
         if (repair.isDue()) {
             repair.repair(services);
-            legacy.retire();
         }
     }
 

@@ -2,7 +2,6 @@ package dev.kaptan.controller.daemonset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.revisions.ControllerRevisions;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 
 import org.junit.jupiter.api.Test;
@@ -10,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import java.time.Instant;
 import java.util.Map;
 
-class DaemonSetUpgradeTest {
+class DaemonSetRevisionLabelTest {
     @Test
-    void aRevisionOfAnEarlierReleaseGetsTheHashThatItsPodsHave() throws Exception {
+    void aRevisionWithoutAHashIsLabeledWithItsName() throws Exception {
         try (var cluster =
                 new SimulatedCluster(
                         Instant.parse("2026-01-01T00:00:00Z"), DaemonSetController::new)) {
@@ -35,13 +34,17 @@ class DaemonSetUpgradeTest {
                                     found -> !found.isEmpty())
                             .getFirst();
 
-            revision.getMetadata()
-                    .setLabels(Map.of("app", "agent", ControllerRevisions.HASH, "earlier"));
+            revision.getMetadata().setLabels(Map.of("app", "agent"));
             revisions.resource(revision).update();
 
             cluster.eventually(
                     "the label",
-                    () -> revisions.withLabel(DaemonPodFactory.HASH, "earlier").list().getItems(),
+                    () ->
+                            revisions
+                                    .withLabel(
+                                            DaemonPodFactory.HASH, revision.getMetadata().getName())
+                                    .list()
+                                    .getItems(),
                     found -> found.size() == 1);
             assertThat(revisions.list().getItems()).hasSize(1);
         }
