@@ -25,8 +25,8 @@ import dev.kaptan.controller.gateway.GatewayController;
 import dev.kaptan.controller.ingress.IngressController;
 import dev.kaptan.controller.job.JobController;
 import dev.kaptan.controller.loadbalancer.LoadBalancerController;
-import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.LazyControlLoops;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.manager.ControlLoopFactory;
 import dev.kaptan.controller.namespace.NamespaceController;
 import dev.kaptan.controller.nodeipam.NodeIpamController;
@@ -35,6 +35,7 @@ import dev.kaptan.controller.nodelifecycle.NodeLifecycleController;
 import dev.kaptan.controller.nodettl.NodeTtlController;
 import dev.kaptan.controller.persistentvolume.DefaultStorageClassController;
 import dev.kaptan.controller.persistentvolume.PersistentVolumeController;
+import dev.kaptan.controller.plugin.AddedController;
 import dev.kaptan.controller.podgc.PodGcController;
 import dev.kaptan.controller.policystatus.PolicyStatusController;
 import dev.kaptan.controller.replicas.ReplicaController;
@@ -51,6 +52,7 @@ import dev.kaptan.controller.volumeprotection.AttributesClassProtectionControlle
 import dev.kaptan.controller.volumeprotection.VolumeProtectionController;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ControllerPlugin;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -85,13 +87,12 @@ final class AllControllersFactory implements ControlLoopFactory {
     private static final String DEFAULT_STORAGE_CLASS = "default-storageclass-controller";
 
     private record Entry(
-            String name,
-            BiFunction<AllControllersFactory, ControllerContext, ControlLoop> create) {}
+            String name, BiFunction<AllControllersFactory, ManagerContext, ControlLoop> create) {}
 
     /** A controller that starts with the first object of its kind; see {@link LazyControlLoops}. */
     record LazyEntry(
             String name,
-            Function<ControllerContext, ControlLoop> create,
+            Function<ManagerContext, ControlLoop> create,
             Class<? extends HasMetadata> kind,
             List<Class<? extends HasMetadata>> others) {}
 
@@ -279,18 +280,24 @@ final class AllControllersFactory implements ControlLoopFactory {
 
     private final ControllerSettings settings;
     private final NodeHeartbeatTracker heartbeats;
+    private final List<AddedController> added;
 
     /** Creates a factory whose node heartbeat tracker is kept across leadership terms. */
     AllControllersFactory(ControllerSettings settings, NodeHeartbeatTracker heartbeats) {
         this.settings = settings;
         this.heartbeats = heartbeats;
+        this.added =
+                settings.plugins().ofType(ControllerPlugin.class, names()).stream()
+                        .filter(plugin -> !settings.disabled().contains(plugin.name()))
+                        .map(AddedController::new)
+                        .toList();
     }
 
     static Set<String> names() {
         return NAMES;
     }
 
-    private ControlLoop lazyLoops(ControllerContext context) {
+    private ControlLoop lazyLoops(ManagerContext context) {
         var loops = new LazyControlLoops(context);
         for (var entry : LAZY) {
             if (!settings.disabled().contains(entry.name())) {
@@ -301,7 +308,7 @@ final class AllControllersFactory implements ControlLoopFactory {
     }
 
     @Override
-    public List<ControlLoop> create(ControllerContext context) {
+    public List<ControlLoop> create(ManagerContext context) {
         var loops = new ArrayList<ControlLoop>();
         loops.add(lazyLoops(context));
         for (var entry : STANDARD) {
@@ -319,6 +326,7 @@ final class AllControllersFactory implements ControlLoopFactory {
             loops.add(CsrControllerFactory.signing(settings.authority(), context));
         }
         addBuiltInComponents(loops, context);
+        added.forEach(controller -> loops.add(controller.create(context)));
         return loops;
     }
 
@@ -328,7 +336,7 @@ final class AllControllersFactory implements ControlLoopFactory {
                         || settings.runs(BuiltInComponent.LOCAL_STORAGE));
     }
 
-    private void addBuiltInComponents(List<ControlLoop> loops, ControllerContext context) {
+    private void addBuiltInComponents(List<ControlLoop> loops, ManagerContext context) {
         var loadBalancers = settings.network().loadBalancerCidr();
         if (loadBalancers != null && settings.runs(BuiltInComponent.SERVICELB)) {
             loops.add(new LoadBalancerController(loadBalancers, context));

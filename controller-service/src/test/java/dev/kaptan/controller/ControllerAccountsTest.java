@@ -2,7 +2,7 @@ package dev.kaptan.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.nodelifecycle.EvictionRates;
 import dev.kaptan.controller.nodelifecycle.NodeHeartbeatTracker;
 import dev.kaptan.controller.podgc.PodGcController;
@@ -113,9 +113,9 @@ class ControllerAccountsTest {
     }
 
     /** Creates all controllers without starting them. */
-    private static ControlLoop idle(ControllerContext context, Set<String> accounts) {
+    private static ControlLoop idle(ManagerContext context, Set<String> accounts) {
         var noting =
-                new ControllerContext(
+                new ManagerContext(
                         context.client(),
                         context.informers(),
                         context.controllers(),

@@ -2,8 +2,8 @@ package dev.kaptan.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.controller.loop.ControllerContext;
 import dev.kaptan.controller.loop.LazyControlLoops;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.replicas.ReplicaController;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -47,7 +47,7 @@ class LazyControllersTest {
         }
     }
 
-    private static ControlLoop counting(ControllerContext context, AtomicInteger created) {
+    private static ControlLoop counting(ManagerContext context, AtomicInteger created) {
         var loops = new LazyControlLoops(context);
         loops.add(
                 ReplicationController.class,

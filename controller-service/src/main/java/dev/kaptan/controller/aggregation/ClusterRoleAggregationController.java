@@ -3,7 +3,7 @@ package dev.kaptan.controller.aggregation;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -26,11 +26,11 @@ public final class ClusterRoleAggregationController implements ControlLoop {
                     .withForce(true)
                     .build();
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<ClusterRole> roles;
     private final Controller<String> controller;
 
-    public ClusterRoleAggregationController(ControllerContext shared) {
+    public ClusterRoleAggregationController(ManagerContext shared) {
         var context = shared.of(NAME);
         this.context = context;
         controller = context.controllers().controller("cluster_role_aggregation", 1, this::sync);

@@ -3,7 +3,7 @@ package dev.kaptan.controller.attachdetach;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class AttachDetachController implements ControlLoop {
     private static final int WORKERS = 5;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final AttachmentLister view;
     private final AttachmentExecutor executor;
     private final Controller<String> controller;
@@ -33,7 +33,7 @@ public final class AttachDetachController implements ControlLoop {
     /** When each VolumeAttachment became unneeded, by name. */
     private final Map<String, Instant> unneededSince = new ConcurrentHashMap<>();
 
-    public AttachDetachController(ControllerContext shared) {
+    public AttachDetachController(ManagerContext shared) {
         var context = shared.of("attachdetach-controller");
         this.context = context;
         view = new AttachmentLister(context.informers());

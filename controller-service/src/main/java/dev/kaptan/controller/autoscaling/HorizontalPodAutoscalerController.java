@@ -8,7 +8,7 @@ import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -35,7 +35,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
 
     private static final int WORKERS = 5;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final DynamicClient client;
     private final ScaleClient scales;
     private final MetricsClient metrics;
@@ -50,12 +50,12 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
      */
     private final Map<String, ScalingHistory> histories = new ConcurrentHashMap<>();
 
-    public HorizontalPodAutoscalerController(ControllerContext shared) {
+    public HorizontalPodAutoscalerController(ManagerContext shared) {
         this(shared, RestMetricsClient::new);
     }
 
     HorizontalPodAutoscalerController(
-            ControllerContext shared, BiFunction<DynamicClient, RestMapper, MetricsClient> source) {
+            ManagerContext shared, BiFunction<DynamicClient, RestMapper, MetricsClient> source) {
         var context = shared.of("horizontal-pod-autoscaler");
         this.context = context;
         client = new DynamicClient(context.client());

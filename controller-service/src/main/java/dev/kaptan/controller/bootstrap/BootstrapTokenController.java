@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -49,7 +49,7 @@ public final class BootstrapTokenController implements ControlLoop {
     private final Controller<String> signer;
     private final Controller<ObjectKey> cleaner;
 
-    public BootstrapTokenController(ControllerContext context) {
+    public BootstrapTokenController(ManagerContext context) {
         clock = context.clock();
         signing = context.of("bootstrap-signer").client();
         cleaning = context.of("token-cleaner").client();

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -24,7 +24,7 @@ final class CsrController implements ControlLoop {
     private final Controller<String> controller;
     private final CsrHandler csrHandler;
 
-    CsrController(String name, ControllerContext context, CsrHandler csrHandler) {
+    CsrController(String name, ManagerContext context, CsrHandler csrHandler) {
         this.csrHandler = csrHandler;
         controller = context.controllers().controller(name, 1, this::reconcile);
         requests = context.informers().of(CertificateSigningRequest.class);

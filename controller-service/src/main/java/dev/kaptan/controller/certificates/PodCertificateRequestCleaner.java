@@ -3,7 +3,7 @@ package dev.kaptan.controller.certificates;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -18,11 +18,11 @@ public final class PodCertificateRequestCleaner implements ControlLoop {
 
     private static final Duration LIFETIME = Duration.ofMinutes(15);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Store<PodCertificateRequest> requests;
     private final Controller<ObjectKey> controller;
 
-    public PodCertificateRequestCleaner(ControllerContext shared) {
+    public PodCertificateRequestCleaner(ManagerContext shared) {
         context = shared.of("podcertificaterequestcleaner");
         controller =
                 context.controllers()

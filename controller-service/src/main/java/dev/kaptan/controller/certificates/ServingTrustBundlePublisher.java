@@ -3,7 +3,7 @@ package dev.kaptan.controller.certificates;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 import dev.kaptan.service.ObjectIsolation;
@@ -34,7 +34,7 @@ public final class ServingTrustBundlePublisher implements ControlLoop {
     /**
      * @param rootCa the CA certificates in PEM format
      */
-    public ServingTrustBundlePublisher(String rootCa, ControllerContext shared) {
+    public ServingTrustBundlePublisher(String rootCa, ManagerContext shared) {
         var context = shared.of("kube-apiserver-serving-clustertrustbundle-publisher");
         this.client = context.client();
         this.rootCa = rootCa;

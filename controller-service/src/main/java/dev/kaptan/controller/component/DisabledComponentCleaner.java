@@ -5,7 +5,7 @@ import dev.kaptan.client.gateway.GatewayServiceMetadata;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.gateway.GatewayController;
 import dev.kaptan.controller.ingress.IngressController;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -34,7 +34,7 @@ public final class DisabledComponentCleaner implements ControlLoop {
     private final Set<BuiltInComponent> disabled;
     private final Controller<BuiltInComponent> controller;
 
-    public DisabledComponentCleaner(Set<BuiltInComponent> disabled, ControllerContext shared) {
+    public DisabledComponentCleaner(Set<BuiltInComponent> disabled, ManagerContext shared) {
         var context = shared.of("kaptan-component-cleaner", "component-cleaner");
         this.client = context.client();
         this.isolation = context.events().skips().isolation();

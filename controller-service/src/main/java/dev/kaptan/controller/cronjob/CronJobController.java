@@ -8,7 +8,7 @@ import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -32,13 +32,13 @@ import java.util.Objects;
 public final class CronJobController implements ControlLoop {
     private static final int WORKERS = 4;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<CronJob> cronJobs;
     private final Informer<Job> jobs;
     private final Controller<ObjectKey> controller;
     private final ClockJumpDetector detector;
 
-    public CronJobController(ControllerContext shared) {
+    public CronJobController(ManagerContext shared) {
         var context = shared.of("cronjob-controller");
         this.context = context;
         controller = context.controllers().controller("cronjob", WORKERS, this::reconcile);

@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
@@ -40,7 +40,7 @@ public final class DaemonSetController implements ControlLoop {
     /** The maximum number of Pods created per sync (upstream's BurstReplicas). */
     private static final int BURST = 250;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<DaemonSet> sets;
     private final Informer<Node> nodes;
     private final OwnedPodTracker<DaemonSet> pods;
@@ -48,7 +48,7 @@ public final class DaemonSetController implements ControlLoop {
     private final FailedPodBackoff failed = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
-    public DaemonSetController(ControllerContext shared) {
+    public DaemonSetController(ManagerContext shared) {
         var context = shared.of("daemon-set-controller", "daemonset-controller");
         this.context = context;
         controller = context.controllers().controller("daemonset", WORKERS, this::reconcile);

@@ -3,7 +3,7 @@ package dev.kaptan.controller.defaults;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -22,7 +22,7 @@ public final class DnsServiceController implements ControlLoop {
     private static final ObjectKey NAME = new ObjectKey("kube-system", "kube-dns");
 
     private final String address;
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
 
@@ -31,7 +31,7 @@ public final class DnsServiceController implements ControlLoop {
      *
      * @param address the cluster IP for {@code kube-dns}, within the Service CIDR
      */
-    public DnsServiceController(String address, ControllerContext shared) {
+    public DnsServiceController(String address, ManagerContext shared) {
         var context = shared.of("kaptan-dns-service-controller");
         this.address = address;
         this.context = context;

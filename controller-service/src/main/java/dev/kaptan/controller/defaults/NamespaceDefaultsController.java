@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -30,7 +30,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
     private final Controller<String> controller;
 
     /** Creates the controller for the ServiceAccount {@code default}. */
-    public static ControlLoop ofServiceAccounts(ControllerContext context) {
+    public static ControlLoop ofServiceAccounts(ManagerContext context) {
         return new NamespaceDefaultsController<>(
                 "serviceaccount",
                 ServiceAccount.class,
@@ -43,7 +43,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
      *
      * @param certificates the CA bundle as PEM
      */
-    public static ControlLoop ofRootCa(String certificates, ControllerContext context) {
+    public static ControlLoop ofRootCa(String certificates, ManagerContext context) {
         return new NamespaceDefaultsController<>(
                 "root_ca_cert_publisher",
                 ConfigMap.class,
@@ -55,7 +55,7 @@ public final class NamespaceDefaultsController<T extends HasMetadata> implements
             String name,
             Class<T> type,
             NamespaceDefaultObject<T> defaults,
-            ControllerContext context) {
+            ManagerContext context) {
         this.client = context.client();
         this.defaults = defaults;
         controller = context.controllers().controller(name, WORKERS, this::reconcile);

@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.ControllerRefManager;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -22,14 +22,14 @@ import java.util.List;
 public final class DeploymentController implements ControlLoop {
     private static final int WORKERS = 8;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Deployment> deployments;
     private final Informer<ReplicaSet> sets;
     private final Informer<Pod> pods;
     private final ControllerRefManager<ReplicaSet> refManager;
     private final Controller<ObjectKey> controller;
 
-    public DeploymentController(ControllerContext shared) {
+    public DeploymentController(ManagerContext shared) {
         var context = shared.of("deployment-controller");
         this.context = context;
         controller = context.controllers().controller("deployment", WORKERS, this::reconcile);

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -32,7 +32,7 @@ public final class DeviceTaintEvictionController implements ControlLoop {
 
     private static final int WORKERS = 4;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final TaintedDeviceLister lister;
     private final Store<ResourceClaim> claims;
     private final Store<DeviceTaintRule> rules;
@@ -42,7 +42,7 @@ public final class DeviceTaintEvictionController implements ControlLoop {
     /** The UIDs of the Pods that each rule has evicted, by the rule's UID. */
     private final Map<String, Set<String>> evicted = new ConcurrentHashMap<>();
 
-    public DeviceTaintEvictionController(ControllerContext shared) {
+    public DeviceTaintEvictionController(ManagerContext shared) {
         context = shared.of("device-taint-eviction-controller");
         claimLoop =
                 context.controllers().controller("device_taint_eviction", WORKERS, this::syncClaim);

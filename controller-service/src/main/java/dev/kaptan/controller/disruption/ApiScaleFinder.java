@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.connect.InvalidNameException;
 import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,7 +30,7 @@ final class ApiScaleFinder implements ScaleFinder {
     private final Informer<StatefulSet> statefulSets;
     private final Informer<ReplicationController> controllers;
 
-    ApiScaleFinder(ControllerContext context) {
+    ApiScaleFinder(ManagerContext context) {
         client = context.client();
         deployments = context.informers().of(Deployment.class);
         replicaSets = context.informers().of(ReplicaSet.class);

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -21,13 +21,13 @@ import java.util.Objects;
 public final class DisruptionController implements ControlLoop {
     private static final int WORKERS = 2;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<PodDisruptionBudget> budgets;
     private final Informer<Pod> pods;
     private final ScaleFinder scales;
     private final Controller<ObjectKey> controller;
 
-    public DisruptionController(ControllerContext shared) {
+    public DisruptionController(ManagerContext shared) {
         var context = shared.of("disruption-controller", "controllermanager");
         this.context = context;
         controller = context.controllers().controller("disruption", WORKERS, this::reconcile);

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -27,11 +27,11 @@ public final class StaleDisruptionController implements ControlLoop {
     /** Upstream's {@code stalePodDisruptionTimeout}. */
     private static final Duration STALE_AFTER = Duration.ofMinutes(2);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Pod> pods;
     private final Controller<ObjectKey> controller;
 
-    public StaleDisruptionController(ControllerContext shared) {
+    public StaleDisruptionController(ManagerContext shared) {
         context = shared.of("disruption-controller", "controllermanager");
         controller = context.controllers().controller("stale_pod_disruption", 1, this::reconcile);
         pods = context.informers().of(Pod.class);

@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePodEventHandler;
 import dev.kaptan.controller.services.TriggerTimeTracker;
@@ -35,7 +35,7 @@ public final class EndpointsController implements ControlLoop {
     private static final String MANAGER = "endpoint-controller";
     private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Service> services;
     private final Informer<Pod> pods;
     private final Informer<Endpoints> endpoints;
@@ -45,7 +45,7 @@ public final class EndpointsController implements ControlLoop {
     /** The deleted Services whose Endpoints are yet to be deleted, even if a user wrote them. */
     private final Set<ObjectKey> deleted = ConcurrentHashMap.newKeySet();
 
-    public EndpointsController(ControllerContext shared) {
+    public EndpointsController(ManagerContext shared) {
         var context = shared.of("endpoint-controller");
         this.context = context;
         controller = context.controllers().controller("endpoint", WORKERS, this::reconcile);

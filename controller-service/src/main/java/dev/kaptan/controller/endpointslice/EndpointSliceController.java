@@ -8,7 +8,7 @@ import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.services.ServiceEndpointRules;
 import dev.kaptan.controller.services.ServicePodEventHandler;
 import dev.kaptan.controller.services.TriggerTimeTracker;
@@ -42,7 +42,7 @@ public final class EndpointSliceController implements ControlLoop {
     private final EventRecorder events;
     private final TriggerTimeTracker triggerTimes = new TriggerTimeTracker();
 
-    public EndpointSliceController(ControllerContext shared) {
+    public EndpointSliceController(ManagerContext shared) {
         var context = shared.of("endpointslice-controller", "endpoint-slice-controller");
         events = context.events();
         controller = context.controllers().controller("endpoint_slice", WORKERS, this::reconcile);

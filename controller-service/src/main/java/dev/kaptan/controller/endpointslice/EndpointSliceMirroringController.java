@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -28,7 +28,7 @@ public final class EndpointSliceMirroringController implements ControlLoop {
     private final Controller<ObjectKey> controller;
     private final ManagedEndpointSlices slices;
 
-    public EndpointSliceMirroringController(ControllerContext shared) {
+    public EndpointSliceMirroringController(ManagerContext shared) {
         var context = shared.of("endpointslicemirroring-controller");
         controller =
                 context.controllers()

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -33,8 +33,7 @@ final class ManagedEndpointSlices {
      * @param manager the value of the label {@link EndpointSliceFactory#MANAGED_BY}
      * @param services the queue of Services to sync
      */
-    ManagedEndpointSlices(
-            String manager, ControllerContext context, WorkQueue<ObjectKey> services) {
+    ManagedEndpointSlices(String manager, ManagerContext context, WorkQueue<ObjectKey> services) {
         this.manager = manager;
         this.client = context.client();
         this.services = services;

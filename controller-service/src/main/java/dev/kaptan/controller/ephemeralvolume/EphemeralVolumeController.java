@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -19,12 +19,12 @@ import java.util.Objects;
 
 /** Creates the claims for Pods with {@code ephemeral} volumes. */
 public final class EphemeralVolumeController implements ControlLoop {
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Store<Pod> pods;
     private final Store<PersistentVolumeClaim> claims;
     private final Controller<ObjectKey> controller;
 
-    public EphemeralVolumeController(ControllerContext shared) {
+    public EphemeralVolumeController(ManagerContext shared) {
         var context = shared.of("ephemeral-volume-controller", "ephemeral_volume");
         this.context = context;
         controller = context.controllers().controller("ephemeral_volume", 4, this::reconcile);

@@ -6,7 +6,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.client.workqueue.WorkQueue;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -26,7 +26,7 @@ public final class GarbageCollectorController implements ControlLoop {
     private final Controller<String> objects;
     private final Controller<String> discoverer;
 
-    public GarbageCollectorController(ControllerContext shared) {
+    public GarbageCollectorController(ManagerContext shared) {
         var context = shared.of("generic-garbage-collector", "garbage-collector-controller");
         var dynamic = new DynamicClient(context.client());
         var graph = new OwnerGraph();

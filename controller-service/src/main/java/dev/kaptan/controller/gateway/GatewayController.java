@@ -11,7 +11,7 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -67,7 +67,7 @@ public final class GatewayController implements ControlLoop {
         }
     }
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final BundledCrdInstaller crds;
     private final Informer<Service> services;
     private final GatewayCertificateChecker certificates;
@@ -77,7 +77,7 @@ public final class GatewayController implements ControlLoop {
     private @Nullable GatewayApiInformers objects;
     private boolean classCreated;
 
-    public GatewayController(ControllerContext shared) {
+    public GatewayController(ManagerContext shared) {
         var context = shared.of("kaptan-gateway-controller", "gateway-controller");
         this.context = context;
         this.isolation = context.events().skips().isolation();

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.ingress.IngressClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -36,7 +36,7 @@ public final class IngressController implements ControlLoop {
     public static final ObjectKey SERVICE = new ObjectKey("kube-system", "kaptan-ingress");
     private static final ObjectKey CLASS_KEY = new ObjectKey(null, CLASS);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Ingress> ingresses;
     private final Informer<IngressClass> classes;
     private final Informer<Service> services;
@@ -45,7 +45,7 @@ public final class IngressController implements ControlLoop {
     /** The addresses in the status of each served Ingress. */
     private final Map<ObjectKey, List<IngressLoadBalancerIngress>> published = new HashMap<>();
 
-    public IngressController(ControllerContext shared) {
+    public IngressController(ManagerContext shared) {
         var context = shared.of("kaptan-ingress-controller", "ingress-controller");
         this.context = context;
         this.controller = context.controllers().controller("ingress", 1, this::reconcile);

@@ -1,6 +1,6 @@
 package dev.kaptan.controller.job;
 
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.ownership.PodControl;
 import dev.kaptan.controller.ownership.PodWriteResult;
@@ -24,10 +24,10 @@ final class ApiJobWriter implements JobWriter {
     /** The HTTP status returned for a finalizer patch if the Pod was recreated with another UID. */
     private static final int UNPROCESSABLE = 422;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final PodControl pods;
 
-    ApiJobWriter(ControllerContext context, PodControl pods) {
+    ApiJobWriter(ManagerContext context, PodControl pods) {
         this.context = context;
         this.pods = pods;
     }

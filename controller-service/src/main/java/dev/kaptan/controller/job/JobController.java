@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodEventMessages;
 import dev.kaptan.plugin.cache.ObjectKey;
@@ -38,7 +38,7 @@ public final class JobController implements ControlLoop {
                                     ? List.of(jobKeyOf(pod).toString())
                                     : List.of());
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Job> jobs;
     private final Informer<Pod> allPods;
     private final OwnedPodTracker<Job> pods;
@@ -46,7 +46,7 @@ public final class JobController implements ControlLoop {
     private final Controller<ObjectKey> controller;
     private final Map<ObjectKey, JobSyncRecord> syncRecords = new ConcurrentHashMap<>();
 
-    public JobController(ControllerContext shared) {
+    public JobController(ManagerContext shared) {
         var context = shared.of("job-controller");
         this.context = context;
         controller = context.controllers().controller("job", WORKERS, this::reconcile);

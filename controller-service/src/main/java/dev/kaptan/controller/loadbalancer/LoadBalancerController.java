@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loadbalancer.LoadBalancerIpAllocator.Allocation;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -24,7 +24,7 @@ import java.util.Map;
 /** Reconciles Services of type LoadBalancer, like the service controller of a cloud provider. */
 public final class LoadBalancerController implements ControlLoop {
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final LoadBalancerIpAllocator addresses;
     private final Informer<Service> services;
     private final Controller<ObjectKey> controller;
@@ -35,7 +35,7 @@ public final class LoadBalancerController implements ControlLoop {
      *
      * @param range the load balancer IP range; nothing else on the network may use it
      */
-    public LoadBalancerController(Ipv4Cidr range, ControllerContext shared) {
+    public LoadBalancerController(Ipv4Cidr range, ManagerContext shared) {
         var context = shared.of("service-controller");
         this.context = context;
         addresses = new LoadBalancerIpAllocator(range);

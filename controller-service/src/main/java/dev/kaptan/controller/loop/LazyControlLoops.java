@@ -19,13 +19,13 @@ import java.util.function.Supplier;
  */
 public final class LazyControlLoops implements ControlLoop {
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Controller<String> activation;
     private final Map<String, Supplier<ControlLoop>> pending = new ConcurrentHashMap<>();
     private final List<ControlLoop> running = new ArrayList<>();
     private boolean closed;
 
-    public LazyControlLoops(ControllerContext context) {
+    public LazyControlLoops(ManagerContext context) {
         this.context = context;
         activation = context.controllers().controller("controller_activation", 1, this::activate);
     }

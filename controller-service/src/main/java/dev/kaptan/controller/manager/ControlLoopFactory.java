@@ -1,6 +1,6 @@
 package dev.kaptan.controller.manager;
 
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 
 import java.util.List;
@@ -9,5 +9,5 @@ import java.util.List;
 @FunctionalInterface
 public interface ControlLoopFactory {
     /** Creates all controllers without starting them. */
-    List<ControlLoop> create(ControllerContext context);
+    List<ControlLoop> create(ManagerContext context);
 }

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
@@ -45,7 +45,7 @@ final class LeaderTerm implements AutoCloseable {
         writes = new ParallelWriteExecutor(maxConcurrentWrites);
         loops =
                 factory.create(
-                        new ControllerContext(
+                        new ManagerContext(
                                 client,
                                 informers,
                                 controllers,

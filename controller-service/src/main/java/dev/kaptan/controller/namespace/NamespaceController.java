@@ -9,7 +9,7 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -52,13 +52,13 @@ public final class NamespaceController implements ControlLoop {
     /** Not the executor of the other controllers, whose writes must not wait for deletions. */
     private final ParallelWriteExecutor requests = new ParallelWriteExecutor(CONCURRENT_REQUESTS);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final DynamicClient dynamic;
     private final DiscoveryClient discovery;
     private final Informer<Namespace> namespaces;
     private final Controller<String> controller;
 
-    public NamespaceController(ControllerContext shared) {
+    public NamespaceController(ManagerContext shared) {
         var context = shared.of("namespace-controller");
         this.context = context;
         dynamic = new DynamicClient(context.client());

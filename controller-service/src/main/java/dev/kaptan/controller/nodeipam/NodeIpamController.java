@@ -3,7 +3,7 @@ package dev.kaptan.controller.nodeipam;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.helpers.net.Ipv4Cidr;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -22,7 +22,7 @@ import java.util.Set;
 public final class NodeIpamController implements ControlLoop {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final NodeCidrAllocator ranges;
     private final Informer<Node> nodes;
     private final Controller<String> controller;
@@ -34,7 +34,7 @@ public final class NodeIpamController implements ControlLoop {
     private final Map<String, String> assigned = new HashMap<>();
 
     /** Creates a controller that allocates each Node's Pod CIDR from {@code clusterCidr}. */
-    public NodeIpamController(Ipv4Cidr clusterCidr, ControllerContext shared) {
+    public NodeIpamController(Ipv4Cidr clusterCidr, ManagerContext shared) {
         var context = shared.of("node-controller", "cidrAllocator");
         this.context = context;
         ranges = new NodeCidrAllocator(clusterCidr);

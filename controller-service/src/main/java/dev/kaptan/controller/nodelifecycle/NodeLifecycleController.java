@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -29,7 +29,7 @@ import java.util.Objects;
 public final class NodeLifecycleController implements ControlLoop {
     private static final int WORKERS = 4;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Duration grace;
     private final ZoneEvictionRateLimiter evictionQueue;
     private final NodeHeartbeatTracker heartbeats;
@@ -48,7 +48,7 @@ public final class NodeLifecycleController implements ControlLoop {
             Duration grace,
             EvictionRates rates,
             NodeHeartbeatTracker heartbeats,
-            ControllerContext shared) {
+            ManagerContext shared) {
         var context = shared.of("node-controller");
         this.context = context;
         this.evictionQueue = new ZoneEvictionRateLimiter(rates);

@@ -3,7 +3,7 @@ package dev.kaptan.controller.nodelifecycle;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.ApiTimestamps;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.pods.PodStatusQueries;
 
@@ -20,10 +20,10 @@ import java.util.concurrent.Callable;
  * them.
  */
 final class PodNotReadyMarker {
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Store<Pod> pods;
 
-    PodNotReadyMarker(ControllerContext context, Store<Pod> pods) {
+    PodNotReadyMarker(ManagerContext context, Store<Pod> pods) {
         this.context = context;
         this.pods = pods;
     }

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.connect.PathSegments;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -33,7 +33,7 @@ public final class NodeTtlController implements ControlLoop {
     private final Informer<Node> nodes;
     private final Controller<ObjectKey> controller;
 
-    public NodeTtlController(ControllerContext shared) {
+    public NodeTtlController(ManagerContext shared) {
         var context = shared.of("ttl-controller");
         client = new DynamicClient(context.client());
         controller = context.controllers().controller("ttlcontroller", 1, this::reconcile);

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -51,8 +51,7 @@ public final class OwnedPodTracker<T extends HasMetadata> {
     }
 
     /** Creates a tracker that adds an owner's key to the queue when one of its Pods changes. */
-    public OwnedPodTracker(
-            ControllerContext context, OwnerKind<T> kind, WorkQueue<ObjectKey> queue) {
+    public OwnedPodTracker(ManagerContext context, OwnerKind<T> kind, WorkQueue<ObjectKey> queue) {
         type = kind.type();
         selector = kind.selector();
         this.queue = queue;

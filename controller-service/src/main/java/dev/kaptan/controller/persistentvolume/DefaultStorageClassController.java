@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.volume.StorageClasses;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -17,11 +17,11 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 public final class DefaultStorageClassController implements ControlLoop {
     private static final String NAME = "standard";
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Store<StorageClass> classes;
     private final Controller<String> controller;
 
-    public DefaultStorageClassController(ControllerContext shared) {
+    public DefaultStorageClassController(ManagerContext shared) {
         var context = shared.of("kaptan-volume-provisioner");
         this.context = context;
         classes = context.informers().of(StorageClass.class).store();

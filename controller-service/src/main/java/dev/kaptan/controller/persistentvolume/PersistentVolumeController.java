@@ -8,7 +8,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.directory.PerNodeConcurrencyLimiter;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -37,7 +37,7 @@ public final class PersistentVolumeController implements ControlLoop {
     /** A work queue key for a claim or a volume. Exactly one of the fields is set. */
     private record SyncKey(@Nullable ObjectKey claim, @Nullable ObjectKey volume) {}
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final VolumeBindingLister view;
     private final DirectoryProvisioner directories;
     private final VolumeSyncStepExecutor executor;
@@ -46,7 +46,7 @@ public final class PersistentVolumeController implements ControlLoop {
     private final Controller<SyncKey> binder;
     private final Controller<SyncKey> provisioner;
 
-    public PersistentVolumeController(ControllerContext shared) {
+    public PersistentVolumeController(ManagerContext shared) {
         var context = shared.of("persistent-volume-binder", "persistentvolume-controller");
         this.context = context;
         var client = new DynamicClient(context.client());

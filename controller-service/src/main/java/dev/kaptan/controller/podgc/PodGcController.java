@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor.Result;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.controller.pods.PodStatusQueries;
@@ -31,14 +31,14 @@ public final class PodGcController implements ControlLoop {
     /** The delay that batches many changes into one scan of all Pods. Upstream scans every 20 s. */
     private static final Duration BATCH_DELAY = Duration.ofSeconds(5);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final PodGcPlanner planner;
     private final Informer<Pod> pods;
     private final Informer<Node> nodes;
     private final Controller<String> controller;
 
     /** Creates a controller that keeps at most {@code terminatedThreshold} terminated Pods. */
-    public PodGcController(int terminatedThreshold, ControllerContext shared) {
+    public PodGcController(int terminatedThreshold, ManagerContext shared) {
         var context = shared.of("pod-garbage-collector");
         this.context = context;
         planner = new PodGcPlanner(terminatedThreshold);

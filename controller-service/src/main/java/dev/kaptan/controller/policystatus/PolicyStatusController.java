@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -32,11 +32,11 @@ public final class PolicyStatusController implements ControlLoop {
                     .withForce(true)
                     .build();
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<ValidatingAdmissionPolicy> policies;
     private final Controller<String> controller;
 
-    public PolicyStatusController(ControllerContext shared) {
+    public PolicyStatusController(ManagerContext shared) {
         context = shared.of("validatingadmissionpolicy-status-controller");
         controller =
                 context.controllers().controller("validatingadmissionpolicy_status", 1, this::sync);

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.OwnedPodTracker.OwnerKind;
 import dev.kaptan.controller.ownership.PodControl;
@@ -31,27 +31,27 @@ public final class ReplicaController<T extends HasMetadata> implements ControlLo
     private static final int WORKERS = 8;
 
     private final ReplicaOwnerAdapter<T> kind;
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final InstantSource clock;
     private final Informer<T> owners;
     private final OwnedPodTracker<T> pods;
     private final Controller<ObjectKey> controller;
 
     /** Creates the ReplicaSet controller. */
-    public static ControlLoop ofReplicaSets(ControllerContext context) {
+    public static ControlLoop ofReplicaSets(ManagerContext context) {
         return new ReplicaController<>(
                 new ReplicaSetAdapter(), "replicaset", context.of("replicaset-controller"));
     }
 
     /** Creates the ReplicationController controller. */
-    public static ControlLoop ofReplicationControllers(ControllerContext context) {
+    public static ControlLoop ofReplicationControllers(ManagerContext context) {
         return new ReplicaController<>(
                 new ReplicationControllerAdapter(),
                 "replicationmanager",
                 context.of("replication-controller"));
     }
 
-    private ReplicaController(ReplicaOwnerAdapter<T> kind, String name, ControllerContext context) {
+    private ReplicaController(ReplicaOwnerAdapter<T> kind, String name, ManagerContext context) {
         this.kind = kind;
         this.context = context;
         clock = context.clock();

@@ -6,7 +6,7 @@ import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -39,7 +39,7 @@ final class PodResourceClaimCreator {
                     .withForce(true)
                     .build();
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Store<ResourceClaim> claims;
     private final Store<ResourceClaimTemplate> templates;
     private final ResourceClaimWriter writer;
@@ -52,7 +52,7 @@ final class PodResourceClaimCreator {
 
     /** Creates an instance. The claim store must have the {@link CacheIndex#CONTROLLER} index. */
     PodResourceClaimCreator(
-            ControllerContext context,
+            ManagerContext context,
             Store<ResourceClaim> claims,
             Store<ResourceClaimTemplate> templates,
             ResourceClaimWriter writer) {

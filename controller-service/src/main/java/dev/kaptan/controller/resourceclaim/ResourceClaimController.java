@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.device.PodResourceClaimEntry;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -28,7 +28,7 @@ public final class ResourceClaimController implements ControlLoop {
     private final Controller<ObjectKey> podLoop;
     private final Controller<ObjectKey> claimLoop;
 
-    public ResourceClaimController(ControllerContext shared) {
+    public ResourceClaimController(ManagerContext shared) {
         var context = shared.of("resource-claim-controller", "resource_claim");
         podLoop = context.controllers().controller("resource_claim", 4, this::syncPod);
         claimLoop = context.controllers().controller("resource_claim_users", 4, this::syncClaim);

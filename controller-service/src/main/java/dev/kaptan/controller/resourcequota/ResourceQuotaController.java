@@ -8,7 +8,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -43,14 +43,14 @@ public final class ResourceQuotaController implements ControlLoop {
     /** Upstream's {@code --resource-quota-sync-period}. */
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final QuotaJsonConverter jsonConverter;
     private final QuotaUsageCalculator calculator;
     private final Informer<ResourceQuota> quotas;
     private final Controller<ObjectKey> controller;
     private final Map<ObjectKey, PendingQuotaCharges> charges = new ConcurrentHashMap<>();
 
-    public ResourceQuotaController(ControllerContext shared) {
+    public ResourceQuotaController(ManagerContext shared) {
         var context = shared.of("resourcequota-controller");
         this.context = context;
         jsonConverter = new QuotaJsonConverter(context.client().getKubernetesSerialization());

@@ -4,7 +4,7 @@ import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.WorkQueue;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.ControllerRefManager;
 import dev.kaptan.plugin.cache.ObjectKey;
 
@@ -30,7 +30,7 @@ public final class ControllerRevisionHistory {
     private final ControllerRevisions revisions;
 
     /** Creates the history of owners whose revisions have their hash in {@code hashLabel}. */
-    public ControllerRevisionHistory(ControllerContext context, String hashLabel) {
+    public ControllerRevisionHistory(ManagerContext context, String hashLabel) {
         client = context.client();
         informer = context.informers().of(ControllerRevision.class);
         refManager = new ControllerRefManager<>(client, informer);

@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -42,7 +42,7 @@ public final class ServiceCidrController implements ControlLoop {
     private final Controller<String> controller;
     private final InstantSource clock;
 
-    public ServiceCidrController(ControllerContext context) {
+    public ServiceCidrController(ManagerContext context) {
         client = new DynamicClient(context.of("service-cidrs-controller").client());
         clock = context.clock();
         controller = context.controllers().controller("service_cidrs", 1, this::reconcile);

@@ -8,7 +8,7 @@ import dev.kaptan.controller.crd.BundledCrdInstaller;
 import dev.kaptan.controller.directory.NodeDirectoryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
 import dev.kaptan.controller.loop.BuiltInObjectRecreator;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -45,7 +45,7 @@ public final class SnapshotController implements ControlLoop {
         record ContentKey(ObjectKey key) implements SyncKey {}
     }
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final BundledCrdInstaller crds;
     private final DynamicClient client;
     private final SnapshotWriter writer;
@@ -54,7 +54,7 @@ public final class SnapshotController implements ControlLoop {
     private final Controller<ObjectKey> nodes;
     private volatile @Nullable SnapshotInformers objects;
 
-    public SnapshotController(ControllerContext shared) {
+    public SnapshotController(ManagerContext shared) {
         var context = shared.of("kaptan-snapshot-controller", "snapshot-controller");
         this.context = context;
         crds = SnapshotApiConstants.crds(context.client());

@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.meta.LabelSelectors;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.ownership.OwnedPodTracker;
 import dev.kaptan.controller.ownership.PodWriteResult;
 import dev.kaptan.controller.pods.FailedPodBackoff;
@@ -37,7 +37,7 @@ import java.util.Set;
 public final class StatefulSetController implements ControlLoop {
     private static final int WORKERS = 8;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<StatefulSet> sets;
     private final OwnedPodTracker<StatefulSet> pods;
     private final ControllerRevisionHistory history;
@@ -45,7 +45,7 @@ public final class StatefulSetController implements ControlLoop {
     private final FailedPodBackoff rejectedPodBackoff = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
-    public StatefulSetController(ControllerContext shared) {
+    public StatefulSetController(ManagerContext shared) {
         var context = shared.of("statefulset-controller");
         this.context = context;
         controller = context.controllers().controller("statefulset", WORKERS, this::reconcile);

@@ -3,7 +3,7 @@ package dev.kaptan.controller.statefulset;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.client.meta.OwnerReferences;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.PodStatusQueries;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -20,10 +20,10 @@ import java.util.HashMap;
  * retention policy.
  */
 final class StatefulSetPvcControl {
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<PersistentVolumeClaim> claims;
 
-    StatefulSetPvcControl(ControllerContext context) {
+    StatefulSetPvcControl(ManagerContext context) {
         this.context = context;
         claims = context.informers().of(PersistentVolumeClaim.class);
     }

@@ -8,7 +8,7 @@ import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.ApiResource;
 import dev.kaptan.controller.dynamic.DiscoveryClient;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -33,12 +33,12 @@ public final class StorageVersionMigrationController implements ControlLoop {
     private static final String SUCCEEDED = "Succeeded";
     private static final String FAILED = "Failed";
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final DynamicClient client;
     private final Store<StorageVersionMigration> migrations;
     private final Controller<ObjectKey> controller;
 
-    public StorageVersionMigrationController(ControllerContext shared) {
+    public StorageVersionMigrationController(ManagerContext shared) {
         context = shared.of("storage-version-migrator-controller");
         client = new DynamicClient(context.client());
         controller =

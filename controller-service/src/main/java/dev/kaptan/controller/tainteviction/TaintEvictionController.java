@@ -7,7 +7,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.ObjectReferences;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.pods.DisruptionTargetCondition;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TaintEvictionController implements ControlLoop {
     private static final int WORKERS = 8;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Node> nodes;
     private final Informer<Pod> pods;
     private final Controller<ObjectKey> controller;
@@ -40,7 +40,7 @@ public final class TaintEvictionController implements ControlLoop {
 
     private record FirstSeen(ObjectReference pod, Instant since) {}
 
-    public TaintEvictionController(ControllerContext shared) {
+    public TaintEvictionController(ManagerContext shared) {
         var context = shared.of("node-controller", "taint-eviction-controller");
         this.context = context;
         controller = context.controllers().controller("taint_eviction", WORKERS, this::reconcile);

@@ -6,7 +6,7 @@ import dev.kaptan.client.cache.WatchedResource;
 import dev.kaptan.client.connect.InvalidNameException;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -53,7 +53,7 @@ public final class TokenSecretController implements ControlLoop {
      *
      * @param rootCa the PEM text for {@code ca.crt}; null leaves that key out
      */
-    public TokenSecretController(@Nullable String rootCa, ControllerContext context) {
+    public TokenSecretController(@Nullable String rootCa, ManagerContext context) {
         this.client = context.client();
         this.rootCa = rootCa;
         controller =

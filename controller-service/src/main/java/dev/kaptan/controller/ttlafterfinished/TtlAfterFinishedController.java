@@ -6,7 +6,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.job.JobConditions;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -24,11 +24,11 @@ import java.util.Objects;
 public final class TtlAfterFinishedController implements ControlLoop {
     private static final int WORKERS = 2;
 
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final Informer<Job> jobs;
     private final Controller<ObjectKey> controller;
 
-    public TtlAfterFinishedController(ControllerContext shared) {
+    public TtlAfterFinishedController(ManagerContext shared) {
         var context = shared.of("ttl-after-finished-controller");
         this.context = context;
         controller = context.controllers().controller("ttlafterfinished", WORKERS, this::reconcile);

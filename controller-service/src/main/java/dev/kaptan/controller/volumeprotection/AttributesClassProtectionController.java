@@ -5,7 +5,7 @@ import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
 
@@ -25,7 +25,7 @@ public final class AttributesClassProtectionController implements ControlLoop {
     private final Store<PersistentVolume> volumes;
     private final Controller<String> controller;
 
-    public AttributesClassProtectionController(ControllerContext context) {
+    public AttributesClassProtectionController(ManagerContext context) {
         reader = context.of("volumeattributesclass-protection-controller").client();
         client = new DynamicClient(reader);
         controller = context.controllers().controller("vac_protection", 1, this::sync);

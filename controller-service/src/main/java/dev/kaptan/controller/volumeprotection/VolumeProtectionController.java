@@ -7,7 +7,7 @@ import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.client.volume.PodVolumeClaims;
 import dev.kaptan.client.workqueue.Controller;
 import dev.kaptan.controller.dynamic.DynamicClient;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.plugin.cache.ObjectKey;
 import dev.kaptan.plugin.controller.ControlLoop;
 import dev.kaptan.plugin.controller.ReconcileResult;
@@ -37,7 +37,7 @@ public final class VolumeProtectionController implements ControlLoop {
     private final Controller<String> ofClaims;
     private final Controller<String> ofVolumes;
 
-    public VolumeProtectionController(ControllerContext context) {
+    public VolumeProtectionController(ManagerContext context) {
         claimsClient = context.of("pvc-protection-controller").client();
         claimsWriter = new DynamicClient(claimsClient);
         volumesWriter = new DynamicClient(context.of("pv-protection-controller").client());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.controller.component.DisabledComponentCleaner;
 import dev.kaptan.controller.ingress.IngressController;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.simulation.SimulatedCluster;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.PemBlock;
@@ -88,7 +88,7 @@ class GatewayConformanceTest {
                 """);
     }
 
-    private static SimulatedCluster start(Function<ControllerContext, ControlLoop> controller)
+    private static SimulatedCluster start(Function<ManagerContext, ControlLoop> controller)
             throws Exception {
         var started = new SimulatedCluster(NOW, controller);
         await(
@@ -241,7 +241,7 @@ class GatewayConformanceTest {
     /** These are the versions of the experimental channel of release 1.3. */
     @Test
     void anOlderReleaseReplacesTheCrdsAndThenDisablingRemovesOnlyOurObjects() throws Exception {
-        var contexts = new ArrayList<ControllerContext>();
+        var contexts = new ArrayList<ManagerContext>();
         var first = new ArrayList<ControlLoop>();
         try (var other =
                 start(shared -> {

@@ -10,7 +10,7 @@ import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
-import dev.kaptan.controller.loop.ControllerContext;
+import dev.kaptan.controller.loop.ManagerContext;
 import dev.kaptan.controller.loop.ParallelWriteExecutor;
 import dev.kaptan.controller.pods.PodStatusQueries;
 import dev.kaptan.plugin.controller.ControlLoop;
@@ -52,14 +52,14 @@ public final class SimulatedCluster implements AutoCloseable {
     private final SharedInformers informers;
     private final ServiceAccountClients accounts;
     private final EventRecorder events;
-    private final ControllerContext context;
+    private final ManagerContext context;
     private final ParallelWriteExecutor writes = new ParallelWriteExecutor(16);
     private final List<ControlLoop> loops = new ArrayList<>();
     private volatile Duration ahead = Duration.ZERO;
 
     /** Starts the controllers that the factories create. */
     @SafeVarargs
-    public SimulatedCluster(Instant now, Function<ControllerContext, ControlLoop>... factories)
+    public SimulatedCluster(Instant now, Function<ManagerContext, ControlLoop>... factories)
             throws IOException, InterruptedException {
         clock = new ManualClock(now);
         server = new LoopbackServer(clock);
@@ -72,7 +72,7 @@ public final class SimulatedCluster implements AutoCloseable {
         events = new EventRecorder(EventSink.over(own), "simulation", "", clock, meters);
         accounts = ServiceAccountClients.withTokens(own, "kube-system", clock);
         context =
-                new ControllerContext(
+                new ManagerContext(
                         own,
                         informers,
                         controllers,
@@ -92,7 +92,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     /** Starts another controller, without waiting for its informers. */
-    public void start(Function<ControllerContext, ControlLoop> factory) {
+    public void start(Function<ManagerContext, ControlLoop> factory) {
         var loop = factory.apply(context);
         loops.add(loop);
         loop.start();

@@ -203,6 +203,14 @@ public final class InformerCaches implements AutoCloseable {
         }
 
         @Override
+        public void retryUnserved() {
+            var current = subscription;
+            if (current != null) {
+                current.cache().retryUnserved();
+            }
+        }
+
+        @Override
         public void stop() {
             stopped = true;
         }

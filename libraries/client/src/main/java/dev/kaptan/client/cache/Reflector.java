@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps one informer in sync with the server: lists once, then watches, and relists only when its
@@ -42,6 +45,7 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
     private @Nullable String position;
     private volatile int failures;
     private int quickRetries;
+    private final BlockingQueue<Boolean> retry = new ArrayBlockingQueue<>(1);
 
     /**
      * @param optional whether a resource that is not served counts as empty
@@ -87,7 +91,15 @@ final class Reflector<T extends HasMetadata> implements InformerFeed {
         sink.markUnserved();
         failures = 1;
         quickRetries = Math.max(0, quickRetries - 1);
-        Thread.sleep(quickRetries > 0 ? REMOVED_RETRY : UNSERVED_RETRY);
+        var delay = quickRetries > 0 ? REMOVED_RETRY : UNSERVED_RETRY;
+        if (retry.poll(delay.toMillis(), TimeUnit.MILLISECONDS) != null) {
+            quickRetries = REMOVED_RETRIES;
+        }
+    }
+
+    @Override
+    public void retryUnserved() {
+        retry.offer(true);
     }
 
     private String list() throws IOException, InterruptedException {

@@ -66,6 +66,10 @@ final class SharedCache<S extends HasMetadata> implements ReflectorSink<S> {
                 served, List.copyOf(objects.values()), List.copyOf(undecodable.values()));
     }
 
+    void retryUnserved() {
+        reflector.retryUnserved();
+    }
+
     boolean isPastListing() {
         return reflector.isPastListing();
     }

@@ -160,6 +160,21 @@ public final class SharedInformers implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Makes an {@link #ofOptional optional} informer look for its resource now, not in a minute.
+     */
+    public void retryUnserved(WatchedResource<?> resource) {
+        lock.lock();
+        try {
+            var running = all.get(resource);
+            if (running != null) {
+                running.feed.retryUnserved();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns whether no informer is still listing or opening its watch. */
     public boolean isPastListing() {
         lock.lock();

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,7 +28,7 @@ public final class Controller<K> implements AutoCloseable {
     private final WorkQueue<K> queue;
     private final Reconciler<K> reconciler;
     private final WorkQueueMetrics metrics;
-    private final List<Thread> workers = new ArrayList<>();
+    private final List<Thread> workers = new CopyOnWriteArrayList<>();
 
     /**
      * @param workers how many keys are reconciled at the same time
@@ -43,9 +43,14 @@ public final class Controller<K> implements AutoCloseable {
         this.queue = queue;
         this.reconciler = reconciler;
         this.metrics = metrics;
-        for (int i = 0; i < workers; i++) {
-            this.workers.add(
-                    BlockingIoThreads.builder().name(name + "-" + i).unstarted(this::work));
+        setWorkers(workers);
+    }
+
+    /** Sets how many keys are reconciled at the same time. Call it before {@link #start}. */
+    public void setWorkers(int count) {
+        workers.clear();
+        for (int i = 0; i < count; i++) {
+            workers.add(BlockingIoThreads.builder().name(name + "-" + i).unstarted(this::work));
         }
     }
 

@@ -11,7 +11,8 @@ import java.time.InstantSource;
 import java.util.function.Function;
 
 /**
- * The dependencies that every controller is built from.
+ * The dependencies that the built-in controllers are built from. An added controller gets a part of
+ * them as its {@link dev.kaptan.plugin.controller.ControllerContext}.
  *
  * @param client authenticates as the controller manager, or as one controller's ServiceAccount
  *     after {@link #of}
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * @param writes limits the controllers' concurrent writes
  * @param accounts returns a client for a ServiceAccount in {@code kube-system}
  */
-public record ControllerContext(
+public record ManagerContext(
         KubernetesClient client,
         SharedInformers informers,
         ControllerFactory controllers,
@@ -29,7 +30,7 @@ public record ControllerContext(
         Function<String, KubernetesClient> accounts) {
 
     /** Returns the context of one controller, using its ServiceAccount name as its Event source. */
-    public ControllerContext of(String account) {
+    public ManagerContext of(String account) {
         return of(account, account);
     }
 
@@ -40,9 +41,9 @@ public record ControllerContext(
      *     system:controller:ACCOUNT}
      * @param source the source of its Events
      */
-    public ControllerContext of(String account, String source) {
+    public ManagerContext of(String account, String source) {
         var own = accounts.apply(account);
         var sink = events.withSource(source, EventSink.over(own));
-        return new ControllerContext(own, informers, controllers, sink, clock, writes, accounts);
+        return new ManagerContext(own, informers, controllers, sink, clock, writes, accounts);
     }
 }
