@@ -286,11 +286,24 @@ final class AllControllersFactory implements ControlLoopFactory {
     AllControllersFactory(ControllerSettings settings, NodeHeartbeatTracker heartbeats) {
         this.settings = settings;
         this.heartbeats = heartbeats;
+        requireKnown(settings);
         this.added =
                 settings.plugins().ofType(ControllerPlugin.class, names()).stream()
                         .filter(plugin -> !settings.disabled().contains(plugin.name()))
                         .map(AddedController::new)
                         .toList();
+    }
+
+    private static void requireKnown(ControllerSettings settings) {
+        var known = new TreeSet<>(names());
+        settings.plugins().ofType(ControllerPlugin.class).forEach(each -> known.add(each.name()));
+        for (var name : settings.disabled()) {
+            if (!known.contains(name)) {
+                throw new IllegalArgumentException(
+                        "cannot disable unknown controller '%s': the controllers are %s"
+                                .formatted(name, String.join(", ", known)));
+            }
+        }
     }
 
     static Set<String> names() {

@@ -3,6 +3,7 @@ package dev.kaptan.controller;
 import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.boot.AddedAutoConfigurations;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,8 +21,9 @@ public final class ControllerApplication {
      * @param args properties such as {@code --kaptan.client.kubeconfig=PATH}
      */
     public static ConfigurableApplicationContext start(String... args) {
-        return SpringApplicationFactory.application(
-                        ControllerConfiguration.class, "controller", PORT)
+        return AddedAutoConfigurations.addTo(
+                        SpringApplicationFactory.application(
+                                ControllerConfiguration.class, "controller", PORT))
                 .run(args);
     }
 

@@ -7,9 +7,12 @@ import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.ComponentIdentity;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.workqueue.ControllerFactory;
+import dev.kaptan.plugin.Plugins;
+import dev.kaptan.plugin.controller.ControllerPlugin;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -33,12 +36,13 @@ class ControllerConfiguration {
     @Bean(initMethod = "start", destroyMethod = "close")
     ControllerManager controllerManager(
             ControllerProperties properties,
+            ObjectProvider<ControllerPlugin> plugins,
             KubernetesClient client,
             ControllerFactory controllers,
             EventRecorder events)
             throws IOException {
         return new ControllerManager(
-                properties.settings(),
+                properties.settings().with(Plugins.of(plugins.orderedStream().toList())),
                 properties.election(),
                 client,
                 () -> new SharedInformers(client, events.skips()),

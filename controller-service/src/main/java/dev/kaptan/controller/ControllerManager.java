@@ -40,6 +40,8 @@ public final class ControllerManager implements AutoCloseable {
      *
      * @param election null to disable leader election
      * @param informers creates a set of informers, which this manager closes
+     * @throws IllegalArgumentException if the settings disable an unknown controller, or an added
+     *     controller has an invalid name or that of a built-in one
      */
     public ControllerManager(
             ControllerSettings settings,

@@ -62,15 +62,6 @@ public record ControllerProperties(
     public ControllerProperties {
         requireRange("cluster-cidr", clusterCidr);
         disable = Set.copyOf(disable);
-        for (var name : disable) {
-            if (!ControllerManager.controllerNames().contains(name)) {
-                throw new IllegalArgumentException(
-                        "kaptan.controller.disable: there is no controller '%s'; the controllers are %s"
-                                .formatted(
-                                        name,
-                                        String.join(", ", ControllerManager.controllerNames())));
-            }
-        }
         if (loadBalancerCidr != null) {
             requireRange("load-balancer-cidr", loadBalancerCidr);
         }

@@ -4,6 +4,7 @@ import dev.kaptan.client.boot.SpringApplicationFactory;
 import dev.kaptan.scheduler.boot.SchedulerConfiguration;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.boot.AddedAutoConfigurations;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
 import org.springframework.boot.SpringApplication;
@@ -33,7 +34,8 @@ public final class SchedulerApplication {
     }
 
     private static SpringApplication application() {
-        return SpringApplicationFactory.application(
-                SchedulerConfiguration.class, "scheduler", PORT);
+        return AddedAutoConfigurations.addTo(
+                SpringApplicationFactory.application(
+                        SchedulerConfiguration.class, "scheduler", PORT));
     }
 }

@@ -18,10 +18,12 @@ import dev.kaptan.gateway.node.ExtensionTlsContextCache;
 import dev.kaptan.gateway.node.LocalEndpoints;
 import dev.kaptan.gateway.security.AuthenticatorConfig;
 import dev.kaptan.gateway.tls.PemFiles;
+import dev.kaptan.plugin.Plugin;
 import dev.kaptan.plugin.Plugins;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -67,7 +69,9 @@ class EngineConfiguration {
             WebhookClient webhooks,
             KubeletStatsReader usage,
             LocalEndpoints local,
-            ExtensionTlsContextCache extensionTls) {
+            ExtensionTlsContextCache extensionTls,
+            ObjectProvider<Plugin> beans) {
+        var plugins = Plugins.of(beans.orderedStream().toList());
         var keys = keys(properties.serviceAccount());
         var extensions =
                 new AggregationConfig(
@@ -86,6 +90,7 @@ class EngineConfiguration {
                                 usage,
                                 local,
                                 extensions,
+                                plugins,
                                 port)));
     }
 
@@ -112,6 +117,7 @@ class EngineConfiguration {
             KubeletStatsReader usage,
             LocalEndpoints local,
             AggregationConfig extensions,
+            Plugins plugins,
             int port) {
         var bridge = properties.bridgeAddress();
         return new ApiServerConfig(
@@ -139,6 +145,6 @@ class EngineConfiguration {
                 new ComponentHealthChecker(local, properties.components()),
                 extensions,
                 properties.release(),
-                Plugins.NONE);
+                plugins);
     }
 }

@@ -5,6 +5,7 @@ import dev.kaptan.gateway.inprocess.InProcessGateway;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.service.HeapShrinker;
 import dev.kaptan.service.JvmDnsCacheSettings;
+import dev.kaptan.service.boot.AddedAutoConfigurations;
 import dev.kaptan.service.boot.UnknownPropertyCheck;
 import dev.kaptan.service.concurrent.CarrierStarvationGuard;
 
@@ -51,7 +52,7 @@ public class GatewayApplication {
 
     /** Starts the gateway in this JVM. Closing the context stops it. */
     public static ConfigurableApplicationContext start(String... args) {
-        return application().run(args);
+        return AddedAutoConfigurations.addTo(application()).run(args);
     }
 
     /**

@@ -40,6 +40,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class GuardedPlugin
         implements FilterPlugin, ScorePlugin, ReservePlugin, PermitPlugin, BindPlugin {
 
+    private static final Duration INITIALIZE_TIMEOUT = Duration.ofMinutes(1);
+
     private final SchedulerPlugin plugin;
     private final String name;
     private final PluginGuard guard;
@@ -57,7 +59,8 @@ public final class GuardedPlugin
         this.plugin = plugin;
         this.name = plugin.name();
         this.guard = new PluginGuard(name, plugin.timeout());
-        guard.run(() -> plugin.initialize(new PluginHandle(client, pods, nodes, waiting)));
+        new PluginGuard(name, INITIALIZE_TIMEOUT)
+                .run(() -> plugin.initialize(new PluginHandle(client, pods, nodes, waiting)));
         this.requeueOn =
                 plugin instanceof FilterPlugin filter ? Set.copyOf(filter.requeueOn()) : Set.of();
         this.dependsOnPods = plugin instanceof FilterPlugin filter && filter.dependsOnPods();

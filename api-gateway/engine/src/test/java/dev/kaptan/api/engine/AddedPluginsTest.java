@@ -15,6 +15,10 @@ import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
+import dev.kaptan.plugin.controller.ControlLoop;
+import dev.kaptan.plugin.controller.ControllerContext;
+import dev.kaptan.plugin.controller.ControllerPlugin;
+import dev.kaptan.plugin.controller.PolicyRule;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -34,7 +38,7 @@ class AddedPluginsTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final Semaphore BLOCKED = new Semaphore(0);
     private static final TestServer CLUSTER =
-            new TestServer(Set.of("Off"), new Scripted(), new Named("Off"));
+            new TestServer(Set.of("Off"), new Scripted(), new Named("Off"), new WidgetController());
 
     /** Misbehaves as the name of the object, the token or the name of the user says. */
     private static final class Scripted
@@ -53,7 +57,7 @@ class AddedPluginsTest {
 
         @Override
         public Duration timeout() {
-            return Duration.ofMillis(750);
+            return Duration.ofMillis(1000);
         }
 
         @Override
@@ -104,6 +108,18 @@ class AddedPluginsTest {
         }
     }
 
+    private static final class WidgetController implements ControllerPlugin {
+        @Override
+        public List<PolicyRule> rules() {
+            return List.of(PolicyRule.allVerbs("example.com", "widgets"));
+        }
+
+        @Override
+        public ControlLoop create(ControllerContext context) {
+            throw new AssertionError("the API server runs no controller");
+        }
+    }
+
     @AfterAll
     static void close() {
         BLOCKED.release(100);
@@ -127,10 +143,10 @@ class AddedPluginsTest {
     @ParameterizedTest
     @CsvSource({
         "mutate-throw, NoClassDefFoundError: Missing",
-        "mutate-block, timed out after 750 ms",
+        "mutate-block, timed out after 1000 ms",
         "mutate-type, data",
         "validate-throw, NoClassDefFoundError: Missing",
-        "validate-block, timed out after 750 ms"
+        "validate-block, timed out after 1000 ms"
     })
     void brokenAdmissionFailsOnlyItsRequest(String name, String problem) {
         var failure = CLUSTER.failure(call("POST", MAPS, map(name)));
@@ -185,6 +201,17 @@ class AddedPluginsTest {
                         .path("status");
         assertThat(status.path("allowed").asBoolean()).isEqualTo(allowed);
         assertThat(Json.text(status, "reason")).contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"example.com, widgets, true", "events.k8s.io, events, true", "'', secrets, false"})
+    void theAccountOfAControllerHasItsRules(String group, String resource, boolean allowed) {
+        var account = User.of("system:serviceaccount:kube-system:widget-controller");
+        var request = new RequestInfo(true, "create", "", group, "v1", "default", resource, "", "");
+        assertThat(
+                        CLUSTER.server.authorizer().authorize(account, request)
+                                instanceof Authorizer.Decision.Allowed)
+                .isEqualTo(allowed);
     }
 
     @Test

@@ -17,7 +17,7 @@ public sealed interface SchedulerPlugin extends Plugin
 
     /**
      * Passes the scheduler's services to the plugin, before any other call. The caches have not
-     * synced yet. If the call throws or times out, the scheduler does not start.
+     * synced yet. If the call throws or takes more than a minute, the scheduler does not start.
      */
     default void initialize(Handle handle) {}
 
