@@ -3,7 +3,7 @@ package dev.kaptan.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.client.meta.OwnerReferences;

@@ -2,7 +2,7 @@ package dev.kaptan.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kaptan.api.engine.endpoints.loopback.LoopbackServer;
+import dev.kaptan.api.http.LoopbackServer;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.plugin.scheduler.BindPlugin;

@@ -1,5 +1,6 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authorization.AuthorizerChainFactory;
 import dev.kaptan.api.engine.storage.ValueTransformer;
 import dev.kaptan.api.engine.storage.encryption.ReloadingEncryptionConfig;
@@ -82,7 +83,11 @@ class ConfigFilesConfiguration {
         providers
                 .orderedStream()
                 .filter(provider -> provider.supports(BearerToken.class))
-                .forEach(provider -> remote.add(ProviderAuthenticator.adapt(provider)));
+                .forEach(provider ->
+                        remote.add(
+                                TokenAuthenticators.guarded(
+                                        provider.getClass().getName(),
+                                        ProviderAuthenticator.adapt(provider))));
         remote.addAll(tokenWebhooks(properties, files));
         return new AuthenticatorConfig(all, remote, () -> anonymous(properties, rules.get()));
     }

@@ -11,8 +11,9 @@ import java.util.List;
  * authenticator.Token}.
  *
  * <p>The first authenticator that knows a token decides. Added authenticators come after the
- * built-in ones, so they never see a ServiceAccount token or a bootstrap token of this cluster. The
- * tokens that they accept are valid for the API server's own audience only.
+ * built-in ones, except for token webhooks, so they never see a ServiceAccount token or a bootstrap
+ * token of this cluster. The tokens that they accept are valid for the API server's own audience
+ * only.
  *
  * <pre>{@code
  * public class Sessions implements TokenAuthenticator {

@@ -1,7 +1,5 @@
 package dev.kaptan.plugin.authorization;
 
-import java.util.Arrays;
-
 /**
  * The attributes of a request, derived only from its method, path and query, like upstream's {@code
  * RequestInfo}.
@@ -109,13 +107,5 @@ public record RequestInfo(
                 name,
                 fieldSelector,
                 labelSelector);
-    }
-
-    /** Returns whether the request's field selector requires the field to have this value. */
-    public boolean selects(String field, String value) {
-        return Arrays.stream(fieldSelector.split(",", -1))
-                .map(String::strip)
-                .anyMatch(term ->
-                        term.equals(field + "=" + value) || term.equals(field + "==" + value));
     }
 }

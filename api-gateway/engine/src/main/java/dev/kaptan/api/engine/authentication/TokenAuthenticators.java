@@ -18,14 +18,14 @@ public final class TokenAuthenticators {
     public static TokenAuthenticator added(Plugins plugins) {
         return union(
                 plugins.ofType(TokenAuthenticator.class).stream()
-                        .map(TokenAuthenticators::guarded)
+                        .map(each -> guarded(each.name(), each))
                         .toList());
     }
 
-    private static TokenAuthenticator guarded(TokenAuthenticator plugin) {
+    /** Runs a user's authenticator under a {@link PluginGuard}, with a name for its failures. */
+    public static TokenAuthenticator guarded(String name, TokenAuthenticator plugin) {
         var guard =
-                new PluginGuard(
-                        plugin.name(), plugin.timeout(), InvalidTokenException.class::isInstance);
+                new PluginGuard(name, plugin.timeout(), InvalidTokenException.class::isInstance);
         return (token, audiences) -> {
             try {
                 return guard.call(() -> Optional.ofNullable(plugin.authenticate(token, audiences)))

@@ -9,6 +9,7 @@ import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -156,7 +157,7 @@ public final class NodeAuthorizer implements Authorizer {
                             : allowIfRelated(node, slices.has(node, request.name()));
             case "watch", "list", "deletecollection" ->
                     allowIf(
-                            request.selects("spec.nodeName", node),
+                            selectsNode(request, node),
                             "can only list/watch/deletecollection resourceslices with nodeName"
                                     + " field selector");
             default ->
@@ -179,7 +180,7 @@ public final class NodeAuthorizer implements Authorizer {
             case "get" -> allowIfRelated(node, isCertificateRequestOf(node, request));
             case "list", "watch" ->
                     allowIf(
-                            request.selects("spec.nodeName", node),
+                            selectsNode(request, node),
                             "can only list/watch podcertificaterequests with nodeName field"
                                     + " selector");
             default -> noOpinion("nodes may not " + request.verb() + " podcertificaterequests");
@@ -220,7 +221,7 @@ public final class NodeAuthorizer implements Authorizer {
             return request.verb().equals("get")
                     ? allowIfRelated(node, pods.has(node, request.namespace(), request.name()))
                     : allowIf(
-                            request.selects("spec.nodeName", node),
+                            selectsNode(request, node),
                             "can only list/watch pods with spec.nodeName field selector");
         }
         return allowIf(general.test(request), "");
@@ -255,5 +256,16 @@ public final class NodeAuthorizer implements Authorizer {
         return allowIf(
                 request.verb().equals("create") || request.name().equals(node),
                 "can only access CSINode with the same name as the requesting node");
+    }
+
+    /**
+     * Returns whether the request's field selector requires {@code spec.nodeName} to be this Node.
+     */
+    private static boolean selectsNode(RequestInfo request, String node) {
+        return Arrays.stream(request.fieldSelector().split(",", -1))
+                .map(String::strip)
+                .anyMatch(term ->
+                        term.equals("spec.nodeName=" + node)
+                                || term.equals("spec.nodeName==" + node));
     }
 }
